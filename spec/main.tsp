@@ -86,6 +86,7 @@ import "./requirements/rest.tsp";
 import "./requirements/acp.tsp";
 import "./requirements/agent-retries.tsp";
 import "./requirements/agent-starts.tsp";
+import "./requirements/separated-text.tsp";
 import "./requirements/output.tsp";
 import "./requirements/outliving-turns.tsp";
 import "./requirements/file-versions.tsp";

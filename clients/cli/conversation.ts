@@ -78,7 +78,7 @@ export class Conversation {
     this.#renderState = { ...this.#renderState, view: advance(EMPTY_VIEW, [this.#session.snapshot]) };
     if (activeTurn !== null) {
       this.#printLine(this.#style("dim", "A turn is running. Its output so far:"));
-      this.#screen.print(harmless(activeTurn.text));
+      this.#screen.print(harmless(activeTurn.separatedText ?? activeTurn.text));
       this.#renderState = { ...this.#renderState, flow: "text", atLineStart: activeTurn.text === "" || activeTurn.text.endsWith("\n") };
       if (activeTurn.retry !== undefined) this.#printLine(retryLine(activeTurn.retry, Date.now(), this.#style));
     }

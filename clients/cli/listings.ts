@@ -18,13 +18,13 @@ export function history(messages: readonly HistoryMessage[], style: Style): stri
   return messages.map((message) => said(message, style)).join("\n");
 }
 
-function said({ role, text, toolCalls = [], stopReason }: HistoryMessage, style: Style): string {
+function said({ role, text, separatedText = text, toolCalls = [], stopReason }: HistoryMessage, style: Style): string {
   if (role === "user") return style("bold", `> ${harmless(text)}`);
   const tools = toolCalls.map(({ title, toolName, status }) =>
     style("dim", `  ${mark(status)} ${oneLine(title ?? toolName, NAME_LENGTH)}`),
   );
   const end = stopReason === undefined || stopReason === "end_turn" ? [] : [style("yellow", `  (${stopReason.replaceAll("_", " ")})`)];
-  return [...tools, ...(text === "" ? [] : [harmless(text)]), ...end].join("\n");
+  return [...tools, ...(text === "" ? [] : [harmless(separatedText)]), ...end].join("\n");
 }
 
 function mark(status: "pending" | "completed" | "failed"): string {

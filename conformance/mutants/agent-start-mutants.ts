@@ -1,7 +1,7 @@
 import type { Mutant } from "./mutant.ts";
 import { changed, onServerFrame } from "./tamper.ts";
 
-/** Servers that violate the requirements for the start of agent processes, and for waits for their models. */
+/** Servers that violate the requirements for the start of agent processes. */
 export const AGENT_START_MUTANTS: readonly Mutant[] = [
   onServerFrame(
     {
@@ -13,11 +13,6 @@ export const AGENT_START_MUTANTS: readonly Mutant[] = [
   ),
   onServerFrame({ name: "start-unexplained", rule: "WS-START-1", about: "Omits the output of an agent that is starting." }, (frame) =>
     frame["type"] === "agent.starting" ? changed(frame, { output: undefined }) : frame,
-  ),
-  onServerFrame({ name: "wait-unexplained", rule: "WS-RETRYING-1", about: "Omits a wait for the model from the snapshot." }, (frame) =>
-    frame["type"] === "state_snapshot" && frame["activeTurn"]
-      ? changed(frame, { activeTurn: changed(frame["activeTurn"] as typeof frame, { retry: undefined }) })
-      : frame,
   ),
   onServerFrame(
     { name: "acp-start-unexplained", rule: "ACP-NOTICE-1", about: "Does not report on `/acp` that an agent is starting." },

@@ -23,6 +23,7 @@ import { SESSION_MUTANTS } from "./session-mutants.ts";
 import { TENANT_MUTANTS } from "./tenant-mutants.ts";
 import { TRANSFER_MUTANTS } from "./transfer-mutants.ts";
 import { TURN_MUTANTS } from "./turn-mutants.ts";
+import { TURN_SNAPSHOT_MUTANTS } from "./turn-snapshot-mutants.ts";
 import { UPLOAD_MUTANTS } from "./upload-mutants.ts";
 import { WEBHOOK_MUTANTS } from "./webhook-mutants.ts";
 
@@ -34,6 +35,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...OUTPUT_MUTANTS,
   ...OUTLIVING_MUTANTS,
   ...AGENT_START_MUTANTS,
+  ...TURN_SNAPSHOT_MUTANTS,
   ...FILE_VERSION_MUTANTS,
   ...ACTIVITY_MUTANTS,
   ...UPLOAD_MUTANTS,

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { emitMethodCalls } from "../../spec/protocol/src/emit/methods.ts";
 import { emitCloseCodes, emitErrorCodes, emitLimits, emitSockets, emitVersions } from "../../spec/protocol/src/emit/tables.ts";
@@ -8,6 +9,8 @@ import { emitCalls, emitClientMethods, emitEventMap } from "./emit/sdk.ts";
 import { underBanner } from "./emit/source-file.ts";
 
 const FOLDER = "clients/typescript/src/generated";
+/** The gateway has a copy, too, so that both separate texts alike. */
+const PARAGRAPH_BREAK = "scripts/generate/runtime/paragraph-break.ts";
 
 /** Limits that the client checks or uses itself. Others are omitted to keep the SDK small. */
 const CLIENT_LIMITS = ["frameBytes", "messagesPerWindow", "triggersPerWindow", "messageWindow", "heartbeatInterval", "acpFrameBytes"];
@@ -37,6 +40,7 @@ export function emitSdk(document: ProtocolDocument): Map<string, string> {
       "close-codes.ts": underBanner("spec/common/errors.tsp", emitCloseCodes(protocol)),
       "error-codes.ts": underBanner("spec/common/errors.tsp", emitErrorCodes(protocol)),
       "limits.ts": underBanner("spec/common/limits.tsp", emitLimits({ ...protocol, limits: limitsOf(protocol, CLIENT_LIMITS) })),
+      "paragraph-break.ts": underBanner(PARAGRAPH_BREAK, readFileSync(new URL(`../../${PARAGRAPH_BREAK}`, import.meta.url), "utf8")),
       "sockets.ts": underBanner("spec/acp/acp.tsp", emitSockets(protocol)),
       "versions.ts": underBanner("spec/main.tsp", emitVersions(protocol)),
     }).map(([name, content]) => [`${FOLDER}/${name}`, content]),

@@ -92,6 +92,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/history/history.ts: WITH page",
       "server/sessions/history/history.ts: WITH calls",
       "server/sessions/history/history.ts: WITH deltas",
+      "server/sessions/history/history.ts: SELECT DISTINCT",
       "server/sessions/history/history.ts: AND seq <= ? ORDER BY seq DESC LIMIT 1",
       "server/sessions/history/history.ts: ORDER BY seq LIMIT ?",
       "server/sessions/history/read-open-turn.ts",

@@ -31,6 +31,12 @@ model HistoryMessage {
   /** Text of the message. */
   text: string;
 
+  /**
+   * Text of an agent's message for display: an empty line separates the texts before and after a tool call, question or permission
+   * request. Absent if it equals `text`.
+   */
+  separatedText?: string;
+
   /** Time of the message, in Unix milliseconds. */
   ts: UnixMillis;
 

@@ -84,6 +84,9 @@ model ActiveTurn {
   /** Text that the agent has written in this turn, up to `lastSeq`. */
   text: string;
 
+  /** The same text for display, as in `HistoryMessage`. Absent if it equals `text`. */
+  separatedText?: string;
+
   /** Current wait for the agent's model, as reported by `agent.retrying`. Absent if the agent is not waiting. */
   retry?: ModelRetry;
 }

@@ -25,6 +25,7 @@ test("a newcomer with one key tests the agent, gives it a task, and finds everyt
   const endpoint = await startModelEndpoint("openai", ({ headers, body }) => {
     if (headers.authorization !== `Bearer ${accepted}`) return { status: 401, body: `{"error": {"message": "Wrong key ${KEY}"}}` };
     if (body.tools === undefined) return { steps: [{ text: "OK" }] };
+    if (answered > TASK.length) return { status: 429, headers: { "retry-after": "300" }, body: '{"error": {"message": "Slow down."}}' };
     return { steps: TASK[answered++] ?? [{ text: "I wrote hello.txt." }] };
   });
   const agentsFile = join(await temporaryFolder(), "agents.json");
@@ -65,6 +66,16 @@ test("a newcomer with one key tests the agent, gives it a task, and finds everyt
     await page.locator(".composer textarea").press("Enter");
     await page.getByText("I wrote hello.txt.").waitFor();
     expect(JSON.stringify(endpoint.requests.at(-1)?.body.messages)).toContain("cat hello.txt");
+
+    await page.locator(".turn.finished").nth(1).waitFor();
+    await page.locator(".composer textarea").fill("Go on");
+    await page.locator(".composer textarea").press("Enter");
+    const wait = page.getByText(/rate limit is reached\. Retrying in \d min \d+ s\. Reason: Slow down\./);
+    await wait.waitFor();
+    await page.reload();
+    await wait.waitFor();
+    await page.locator(".composer .stop").click();
+    await wait.waitFor({ state: "detached" });
   } finally {
     await endpoint.close();
   }

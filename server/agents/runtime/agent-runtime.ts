@@ -182,7 +182,7 @@ export type ConversationEvent = { readonly seq: number } & (
 export interface MessageHistory {
   /** Returns the number of messages. */
   count(): Promise<number>;
-  /** Returns the latest messages, newest first, until their texts exceed `maxBytes`. */
+  /** Returns the latest messages, newest first, until their texts exceed `maxBytes`. `text` is the separated one. */
   newest(maxBytes: number): Promise<HistoryMessage[]>;
 }
 

@@ -4,10 +4,11 @@ import { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { toScaled } from "../../core/util/decimal.ts";
-import { type Query, readSeparatedText } from "../../sessions/history/history.ts";
+import { type Query, readTextParts } from "../../sessions/history/history.ts";
 import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
 import { stopTurn } from "../../sessions/owners/background-sessions.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import { separate } from "../../sessions/state/turn-text.ts";
 import type { TurnsService } from "../../sessions/turns-service.ts";
 import type { AgentTurn, AgentTurnResult } from "./agent-turns.ts";
 import { type TurnEnd, TurnFollower } from "./turn-follower.ts";
@@ -46,7 +47,10 @@ export async function runLocalTurn(options: LocalTurnOptions, session: SessionRu
     const end = await endOf(session, follower, { turnId, isRepeated }, turn.owner.userId, AbortSignal.any([signal, overspent.signal]));
     if (end === null) throw new GatewayError("SESSION_NOT_FOUND", "The session was deleted.", { sessionId });
     const ended = resultOf(end);
-    const result = { sessionId, turnId, ...ended, text: await answerOf(storage, sessionId, { seq: end.seq, text: ended.text }) };
+    // A repeated turn may have had tool calls before the follower was created.
+    const mayHaveParts = ended.text !== "" && (isRepeated || follower.hasSeparators);
+    const separated = mayHaveParts ? await readSeparatedText(storage, sessionId, end.seq) : undefined;
+    const result = { sessionId, turnId, ...ended, text: separated ?? ended.text };
     if (!overspent.signal.aborted || result.outcome === "completed") return result;
     const message = `The agent was stopped because it exceeded the limit of ${maxCost} credits.`;
     return { ...result, outcome: "failed", error: { code: "BUDGET_EXCEEDED", message } };
@@ -97,12 +101,11 @@ async function endOf(
   return follower.end(turnId, false, new AbortController().signal);
 }
 
-/** Returns the answer of a turn, with an empty line between the texts around a tool call. */
-async function answerOf(storage: LocalTurnOptions["storage"], sessionId: string, end: { seq: number; text: string }): Promise<string> {
-  if (end.text === "") return "";
+/** Returns the answer of a turn, with an empty line between the texts around a tool call; undefined if it needs none. */
+async function readSeparatedText(storage: LocalTurnOptions["storage"], sessionId: string, endSeq: number): Promise<string | undefined> {
   await storage.applyWal({ sessionId });
   const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
-  return readSeparatedText(query, end);
+  return separate(await readTextParts(query, endSeq));
 }
 
 function resultOf(end: TurnEnd): Omit<AgentTurnResult, "sessionId" | "turnId"> {

@@ -4,11 +4,13 @@ import { payloads } from "../../../packages/event-log/text-frame.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
+import { SEPARATORS } from "../../sessions/state/turn-text.ts";
 
 /** Last event of a turn. */
 export type TurnEnd = TurnComplete | TurnStopped | TurnError;
 
 const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
+const SEPARATOR = new RegExp(`^\\{"type":"(?:${SEPARATORS.join("|")})"`);
 // @reads events: the turn may have ended before a restart.
 const READ_END = `SELECT json FROM events
   WHERE type IN ('turn_complete', 'turn_stopped', 'turn_error') AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1`;
@@ -27,10 +29,16 @@ export class TurnFollower implements Subscriber {
   readonly #ends = new Map<string, TurnEnd>();
   #change = Promise.withResolvers<void>();
   #isDeleted = false;
+  #hasSeparators = false;
 
   constructor(options: TurnFollowerOptions) {
     this.#options = options;
     options.broadcaster.joinLog(options.session.record.id, this);
+  }
+
+  /** Whether a turn has had a tool call or request since the follower was created. */
+  get hasSeparators(): boolean {
+    return this.#hasSeparators;
   }
 
   close(): void {
@@ -62,7 +70,10 @@ export class TurnFollower implements Subscriber {
   }
 
   deliverEvents({ frames }: Committed): void {
-    for (const json of payloads(frames)) if (OF_INTEREST.test(json)) this.#apply(JSON.parse(json) as DurableEvent);
+    for (const json of payloads(frames)) {
+      if (OF_INTEREST.test(json)) this.#apply(JSON.parse(json) as DurableEvent);
+      else this.#hasSeparators ||= SEPARATOR.test(json);
+    }
   }
 
   deliverMessage(): void {

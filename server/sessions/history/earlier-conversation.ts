@@ -35,9 +35,10 @@ export class EarlierConversation implements Conversation {
     let bytes = 0;
     for (let before: number | null = await endOfConversation(query); before !== null && bytes <= maxBytes; ) {
       const { messages, nextBeforeSeq } = await readHistoryBefore(query, before, PAGE_MESSAGES);
-      for (const message of messages.reverse()) {
-        newest.push(message);
-        bytes += Buffer.byteLength(message.text);
+      for (const { separatedText, ...message } of messages.reverse()) {
+        const text = separatedText ?? message.text;
+        newest.push({ ...message, text });
+        bytes += Buffer.byteLength(text);
       }
       before = nextBeforeSeq;
     }

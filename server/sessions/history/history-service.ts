@@ -11,7 +11,6 @@ import {
   readHistoryAfter,
   readHistoryBefore,
   readRewound,
-  readSeparatedText,
   readTurnEnd,
   readTurnStartAt,
   type TurnEnd,
@@ -67,11 +66,6 @@ export class HistoryService implements HistoryHandlers<Call> {
   async messagesAfter(session: SessionRef, afterSeq: number, limit: number): Promise<HistoryMessage[]> {
     if (session.log.committedSeq <= afterSeq) return [];
     return readHistoryAfter(await this.#upToDate(session), afterSeq, limit);
-  }
-
-  /** Returns the text of an agent's message, with an empty line between the texts around a tool call or request. */
-  async separatedText(session: SessionRef, message: HistoryMessage): Promise<string> {
-    return readSeparatedText(await this.#upToDate(session), message);
   }
 
   /** Returns the events after `afterSeq`: at most `limit`, and no more than fit on a page. */

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { HistoryMessage } from "../../../generated/gateway/types.ts";
 import { SESSION_MIGRATIONS } from "../../core/storage/schema.ts";
-import { countMessagesBefore, type Query, readHistoryAfter, readHistoryBefore, readSeparatedText } from "./history.ts";
+import { countMessagesBefore, type Query, readHistoryAfter, readHistoryBefore } from "./history.ts";
 
 type Fields = Record<string, unknown> & { type: string; turnId: string };
 
@@ -141,15 +141,16 @@ test("a message lists the tool calls of its turn in order, with their outcome; i
   expect(log.read).toBeLessThan(10_000);
 });
 
-test("the separated text has an empty line at each tool call, and the history has none", async () => {
+test("the separated text has an empty line at each tool call or request, and the text has none", async () => {
   const log = new Log();
   log.add(started("t1", "go"), call("t1", "a"), delta("t1", "I "), delta("t1", "look."), call("t1", "b"), call("t1", "c"));
   log.add(delta("t1", "## Result\n"), call("t1", "d"), delta("t1", "Done."), failed("t1"));
   log.turn("t2", "again", "fine");
+  log.add(started("t3", "ask"), delta("t3", "Who?"), { type: "question_requested", turnId: "t3" }, delta("t3", "Hello."));
+  log.add(complete("t3", "Who?Hello."));
   const answers = (await log.before()).messages.filter(({ role }) => role === "agent");
-  expect(answers.map(({ text }) => text)).toEqual(["I look.## Result\nDone.", "fine"]);
-  const separated = await Promise.all(answers.map((answer) => readSeparatedText(log.query, answer)));
-  expect(separated).toEqual(["I look.\n\n## Result\n\nDone.", "fine"]);
+  expect(answers.map(({ text }) => text)).toEqual(["I look.## Result\nDone.", "fine", "Who?Hello."]);
+  expect(answers.map(({ separatedText }) => separatedText)).toEqual(["I look.\n\n## Result\n\nDone.", undefined, "Who?\n\nHello."]);
 });
 
 test("a failed turn has the text of the agent in that turn", async () => {

@@ -10,8 +10,9 @@ import type {
   TurnStopped,
 } from "../../../generated/gateway/types.ts";
 import type { SqlValue } from "../../core/storage/requests.ts";
-import { paragraphBreak } from "../../core/util/paragraph-break.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { limitTurnText } from "../state/limit-event.ts";
+import { SEPARATORS_SQL, separate } from "../state/turn-text.ts";
 
 /** Runs a query on the session's database. */
 export type Query = <Row>(sql: string, params: readonly SqlValue[]) => Promise<Row[]>;
@@ -74,12 +75,17 @@ const TOOL_CALLS = `
     sized AS (SELECT *, sum(bytes) OVER (ORDER BY first DESC) - bytes AS newer FROM measured)
   SELECT turnId, toolCallId, toolName, title, results, errors FROM sized WHERE newer <= ? ORDER BY first DESC`;
 
-/** Text of the agent in a turn that ends at an event, from the start, up to a number of bytes. Null stands for a tool call or request. */
-export const TURN_TEXT = `
-  WITH deltas AS (SELECT seq, json ->> '$.text' AS text FROM events WHERE seq BETWEEN ${TURN_START} AND ?
-      AND type IN ('text_delta', 'tool_call_start', 'tool_call', 'permission_requested', 'question_requested')),
-    sized AS (SELECT seq, text, total(octet_length(text)) OVER (ORDER BY seq) - coalesce(octet_length(text), 0) AS earlier FROM deltas)
-  SELECT text FROM sized WHERE earlier <= ? ORDER BY seq`;
+/** Turns with a tool call or request, among those that end in a range of the log. */
+export const SEPARATED_TURNS = `
+  SELECT DISTINCT json ->> '$.turnId' AS turnId FROM events WHERE seq BETWEEN ${TURN_START} AND ? AND type IN (${SEPARATORS_SQL})`;
+
+/** Texts between the tool calls and requests of the turn that ends at an event, from the start, up to a number of bytes. None is empty. */
+export const TURN_PARTS = `
+  WITH deltas AS (SELECT seq, CASE type WHEN 'text_delta' THEN json ->> '$.text' END AS text FROM events
+      WHERE seq BETWEEN ${TURN_START} AND ? AND type IN ('text_delta', ${SEPARATORS_SQL})),
+    sized AS (SELECT seq, text, sum(text IS NULL) OVER running AS part, total(octet_length(text)) OVER running - octet_length(text) AS earlier
+      FROM deltas WINDOW running AS (ORDER BY seq))
+  SELECT group_concat(text, '' ORDER BY seq) AS text FROM sized WHERE text <> '' AND earlier <= ? GROUP BY part ORDER BY part`;
 
 /** Counts the messages of the conversation before an event. */
 export async function countMessagesBefore(query: Query, beforeSeq: number): Promise<number> {
@@ -117,11 +123,11 @@ export async function readHistoryBefore(
   const rows = await query<{ json: string; found: number }>(NEWEST, [before, limit + 1, LIMITS.listBytes]);
   const found = rows[0]?.found ?? 0;
   const newest = parse<ConversationEvent>(rows.slice(0, limit));
-  const toolCalls = await readToolCalls(query, newest.toReversed(), LIMITS.listBytes);
+  const steps = await readSteps(query, newest.toReversed(), LIMITS.listBytes);
   const messages: HistoryMessage[] = [];
   let bytes = 0;
   for (const event of newest) {
-    const message = await toMessage(query, event, toolCalls);
+    const message = await toMessage(query, event, steps);
     bytes += Buffer.byteLength(JSON.stringify(message));
     if (bytes > LIMITS.listBytes && messages.length > 0) break;
     messages.push(message);
@@ -135,9 +141,9 @@ export async function readHistoryAfter(query: Query, afterSeq: number, limit: nu
   const page = parse<ConversationEvent>(
     await query(`SELECT json FROM ${CONVERSATION} WHERE seq > ? AND ${HAS_TEXT} ORDER BY seq LIMIT ?`, [afterSeq, limit]),
   );
-  const toolCalls = await readToolCalls(query, page, Number.MAX_SAFE_INTEGER);
+  const steps = await readSteps(query, page, Number.MAX_SAFE_INTEGER);
   const messages: HistoryMessage[] = [];
-  for (const event of page) messages.push(await toMessage(query, event, toolCalls));
+  for (const event of page) messages.push(await toMessage(query, event, steps));
   return messages;
 }
 
@@ -150,19 +156,27 @@ interface ToolCallRow {
   errors: number;
 }
 
-/** Returns the tool calls of the turns that end on a page, by turn, in the order of their start. */
-async function readToolCalls(query: Query, page: readonly ConversationEvent[], maxBytes: number): Promise<Map<string, HistoryToolCall[]>> {
+/** Tool calls and requests of the turns that end on a page. */
+interface PageSteps {
+  /** By turn, in the order of their start. */
+  readonly toolCalls: ReadonlyMap<string, HistoryToolCall[]>;
+  /** IDs of the turns with a tool call or request. */
+  readonly separated: ReadonlySet<string>;
+}
+
+async function readSteps(query: Query, page: readonly ConversationEvent[], maxBytes: number): Promise<PageSteps> {
   const ends = page.filter(isEnd);
   const [first, last] = [ends[0], ends.at(-1)];
   const byTurn = new Map<string, HistoryToolCall[]>();
-  if (first === undefined || last === undefined) return byTurn;
-  const rows = await query<ToolCallRow>(TOOL_CALLS, [first.seq, last.seq, maxBytes]);
+  if (first === undefined || last === undefined) return { toolCalls: byTurn, separated: new Set() };
+  const turns = await query<{ turnId: string }>(SEPARATED_TURNS, [first.seq, last.seq]);
+  const rows = turns.length === 0 ? [] : await query<ToolCallRow>(TOOL_CALLS, [first.seq, last.seq, maxBytes]);
   for (const row of rows.reverse()) {
     const toolCalls = byTurn.get(row.turnId);
     if (toolCalls === undefined) byTurn.set(row.turnId, [toToolCall(row)]);
     else toolCalls.push(toToolCall(row));
   }
-  return byTurn;
+  return { toolCalls: byTurn, separated: new Set(turns.map(({ turnId }) => turnId)) };
 }
 
 function toToolCall({ toolCallId, toolName, title, results, errors }: ToolCallRow): HistoryToolCall {
@@ -170,11 +184,7 @@ function toToolCall({ toolCallId, toolName, title, results, errors }: ToolCallRo
   return { toolCallId, toolName, status, ...(title === null ? {} : { title }) };
 }
 
-async function toMessage(
-  query: Query,
-  event: ConversationEvent,
-  toolCalls: ReadonlyMap<string, HistoryToolCall[]>,
-): Promise<HistoryMessage> {
+async function toMessage(query: Query, event: ConversationEvent, { toolCalls, separated }: PageSteps): Promise<HistoryMessage> {
   const { seq, turnId, ts } = event;
   if (event.type === "turn_started") {
     const { text, attachments } = event;
@@ -186,7 +196,7 @@ async function toMessage(
     seq,
     turnId,
     role: "agent",
-    text: await turnText(query, event),
+    ...(await turnText(query, event, separated.has(turnId))),
     ts,
     stopReason: event.type === "turn_complete" ? event.stopReason : event.type === "turn_stopped" ? "stopped" : "error",
     ...(called === undefined ? {} : { toolCalls: called }),
@@ -194,30 +204,15 @@ async function toMessage(
 }
 
 /** Returns the text of the agent in a turn. The final event of a failed turn does not contain it. */
-async function turnText(query: Query, end: TurnEnd): Promise<string> {
-  if (end.type === "turn_complete") return end.finalText;
-  if (end.type === "turn_stopped") return end.partialText;
-  return limitTurnText((await readTextParts(query, end.seq)).join(""));
-}
-
-/**
- * Returns the text of the agent in a turn for people to read: an empty line separates the texts around a tool call or request.
- *
- * @param end `seq` of the turn's final event, and the text in that event
- */
-export async function readSeparatedText(query: Query, end: Pick<HistoryMessage, "seq" | "text">): Promise<string> {
-  const parts = await readTextParts(query, end.seq);
-  if (parts.length < 2) return end.text;
-  return limitTurnText(parts.map((part, index) => paragraphBreak(parts[index - 1] ?? "", part) + part).join(""));
+async function turnText(query: Query, end: TurnEnd, hasSeparators: boolean): Promise<Pick<HistoryMessage, "text" | "separatedText">> {
+  const parts = hasSeparators || end.type === "turn_error" ? await readTextParts(query, end.seq) : [];
+  const text = end.type === "turn_complete" ? end.finalText : end.type === "turn_stopped" ? end.partialText : limitTurnText(parts.join(""));
+  return { text, ...omitUndefined({ separatedText: separate(parts) }) };
 }
 
 /** Returns the texts between the tool calls and requests of the turn that ends at an event, without empty ones. */
-async function readTextParts(query: Query, endSeq: number): Promise<string[]> {
-  const parts = [""];
-  for (const { text } of await query<{ text: string | null }>(TURN_TEXT, [endSeq, endSeq, LIMITS.eventBytes])) {
-    parts.push(text === null ? "" : `${parts.pop()}${text}`);
-  }
-  return parts.filter((part) => part !== "");
+export async function readTextParts(query: Query, endSeq: number): Promise<string[]> {
+  return (await query<{ text: string }>(TURN_PARTS, [endSeq, endSeq, LIMITS.eventBytes])).map(({ text }) => text);
 }
 
 function isEnd(event: ConversationEvent): event is TurnEnd {

@@ -14,14 +14,13 @@ import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Query } from "../history/history.ts";
 import { retryIn } from "../state/active-turn.ts";
 import { usageIn } from "../state/open-turn.ts";
+import { SEPARATORS_SQL, type TurnText, trackText } from "../state/turn-text.ts";
 
 /** The part of a running turn that is not in `OpenTurn`, as its log has it. */
-export interface RunningTurn {
+export interface RunningTurn extends TurnText {
   readonly turn: AcceptedTurn;
   /** Unix milliseconds. */
   readonly startedAt: number;
-  /** Text of the agent so far. */
-  readonly text: string;
   /** Latest wait for the model, which may be over. */
   readonly retry?: ModelRetry;
   /** Null if the agent has not reported any. */
@@ -34,7 +33,9 @@ export interface RunningTurn {
 
 const START = "SELECT seq, json FROM events WHERE type = 'turn_started' ORDER BY seq DESC LIMIT 1";
 const ACCEPTED = "SELECT body, position FROM turns WHERE turn_id = ?";
-const PIECES = "SELECT json ->> '$.text' AS text FROM events WHERE seq > ? AND type = 'text_delta' ORDER BY seq";
+const PIECES = `
+  SELECT type, CASE type WHEN 'text_delta' THEN json ->> '$.text' END AS text FROM events
+  WHERE seq > ? AND type IN ('text_delta', ${SEPARATORS_SQL}) ORDER BY seq`;
 const LATER = `
   SELECT json FROM events
   WHERE seq > ? AND type IN ('usage.updated', 'steered', 'session_state', 'question_answered', 'approval_resolved', 'agent.retrying')
@@ -48,7 +49,7 @@ export async function readRunningTurn(query: Query): Promise<RunningTurn> {
   if (start === undefined) throw new Error("The log has no turn.");
   const { turnId, text, userId, startedBy, ts } = JSON.parse(start.json) as TurnStarted;
   const [accepted] = await query<{ body: string; position: number }>(ACCEPTED, [turnId]);
-  const pieces = await query<{ text: string }>(PIECES, [start.seq]);
+  const pieces = await query<Parameters<typeof trackText>[1]>(PIECES, [start.seq]);
   const later = (await query<{ json: string }>(LATER, [start.seq])).map(({ json }) => JSON.parse(json) as Later);
   const running = later.findIndex((event) => event.type === "session_state" && event.status === "running");
   const prompted = running === -1 ? later.length : running;
@@ -63,7 +64,7 @@ export async function readRunningTurn(query: Query): Promise<RunningTurn> {
     // Guidance from before the prompt is part of it.
     turn: { ...turn, text: [turn.text, ...guidanceIn(later.slice(0, prompted))].join("\n\n") },
     startedAt: ts,
-    text: pieces.map((piece) => piece.text).join(""),
+    ...pieces.reduce<TurnText>(trackText, { text: "" }),
     ...(retrying === undefined ? {} : { retry: retryIn(retrying) }),
     usage: used === undefined ? null : usageIn(used),
     guidance: guidanceIn(later.slice(prompted)),

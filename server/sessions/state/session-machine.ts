@@ -211,7 +211,6 @@ function update(builder: StepBuilder, event: TurnEventBody): void {
   builder.emit(event);
   const work = trackWork(active.work, event);
   if (work !== active.work) builder.setActive({ work });
-  if (event.type === "text_delta") builder.setActive({ text: active.text + event.text });
   if (event.type === "agent.retrying") builder.setActive({ retry: retryIn(event) });
   if (event.type === "usage.updated") {
     const { type, turnId, creditsReserved, creditsSpent, ...usage } = event;

@@ -17,6 +17,7 @@ import { truncate } from "../../core/security/error-message.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { limitTurnText } from "./limit-event.ts";
 import { endingsOf, NO_WORK, type OpenWork } from "./open-work.ts";
+import { type TurnText, trackText } from "./turn-text.ts";
 
 /** User ID in events that no user has caused. */
 export const SYSTEM_USER = "system";
@@ -31,7 +32,7 @@ export type TurnEventBody = Extract<DurableEventBody, { turnId: string }>;
 export type ClosingReason = "archived" | "deleted" | "rewound" | "shutdown" | "suspended";
 
 /** The running turn. */
-export interface ActiveTurn {
+export interface ActiveTurn extends TurnText {
   readonly turn: AcceptedTurn;
   /** `starting` until the agent has received the turn, `stopping` after a request to stop it. */
   readonly phase: "starting" | "prompted" | "stopping";
@@ -41,8 +42,6 @@ export interface ActiveTurn {
   readonly failure?: TurnFailure;
   /** Unix milliseconds. */
   readonly startedAt: number;
-  /** Text of the agent so far. */
-  readonly text: string;
   /** Latest wait for the model, which may be over. */
   readonly retry?: ModelRetry;
   readonly work: OpenWork;
@@ -159,8 +158,12 @@ export class StepBuilder {
     if (this.state.active !== null) this.set({ active: { ...this.state.active, ...change } });
   }
 
+  /** Adds an event, and updates the text of the running turn. */
   emit(event: DurableEventBody): void {
     this.events.push(event);
+    const { active } = this.state;
+    const written = active && trackText(active, event);
+    if (written !== null && written !== active) this.setActive(written);
   }
 
   effect(effect: Effect): void {

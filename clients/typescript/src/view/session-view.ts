@@ -94,7 +94,7 @@ export interface TurnView {
   readonly start?: TurnStarted;
   /** Start time in Unix milliseconds. Absent if unknown. */
   readonly startedAt?: number;
-  /** Text that the agent wrote before the first event of the view, if the view began with a snapshot. */
+  /** Text that the agent wrote before the first event of the view, if the view began with a snapshot. Separated like `textOf`. */
   readonly earlierText?: string;
   /** Latest report of an agent that is still starting. */
   readonly starting?: AgentStarting;

@@ -1,3 +1,4 @@
+import { paragraphBreak } from "../generated/paragraph-break.ts";
 import type { TurnItem, TurnView } from "./session-view.ts";
 
 /** Returns what the agent has written in a turn. Unlike in `finalText`, an empty line separates the texts around a tool call or request. */
@@ -17,12 +18,4 @@ export function textOf({ items }: Pick<TurnView, "items">): string {
 /** Whether the text after an item starts a new paragraph. */
 export function separatesText(item: TurnItem | undefined): boolean {
   return item?.type === "tool" || item?.type === "request";
-}
-
-/** Returns the line breaks that are missing for an empty line between two texts. Empty if one of the texts is. */
-export function paragraphBreak(before: string, after: string): string {
-  if (before === "" || after === "") return "";
-  const trailing = before.endsWith("\n\n") ? 2 : Number(before.endsWith("\n"));
-  const leading = after.startsWith("\n\n") ? 2 : Number(after.startsWith("\n"));
-  return "\n".repeat(Math.max(0, 2 - trailing - leading));
 }

@@ -239,9 +239,16 @@ function earlierTurn({ activeTurn, pendingRequests, replayFrom, lastSeq }: State
   const open = pendingRequests.filter(({ seq }) => isLive || seq < replayFrom);
   // Otherwise its first event may follow.
   if (activeTurn === null || !(isLive || open.length > 0)) return null;
-  const { turnId, startedAt, text, retry } = activeTurn;
+  const { turnId, startedAt, text, separatedText = text, retry } = activeTurn;
   const items = open.flatMap(itemsOf);
-  return { id: turnId, startedAt, ...(isLive && text !== "" ? { earlierText: text } : {}), ...omitUndefined({ retry }), items, files: [] };
+  return {
+    id: turnId,
+    startedAt,
+    ...(isLive && text !== "" ? { earlierText: separatedText } : {}),
+    ...omitUndefined({ retry }),
+    items,
+    files: [],
+  };
 }
 
 function openRequests(turn: TurnView | null): PendingRequest[] {

@@ -1,5 +1,5 @@
 import type { DurableEvent } from "../../../../generated/gateway/types.ts";
-import { paragraphBreak } from "../../../core/util/paragraph-break.ts";
+import { paragraphBreak } from "../../../../generated/runtime/paragraph-break.ts";
 import type { Post, RequestPost } from "./post.ts";
 import { requestPost } from "./request-post.ts";
 

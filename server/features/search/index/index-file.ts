@@ -5,7 +5,7 @@ import { OpenDatabase } from "../../../core/storage/open-database.ts";
 import { secureDelete, termTable } from "./word-tables.ts";
 
 /** Raise it with every change of the schema, of the terms or of the documents. An index of another version is rebuilt. */
-const INDEX_VERSION = 2;
+const INDEX_VERSION = 3;
 /** The terms of a text also depend on the version of Unicode that Node has. */
 const FORMAT = INDEX_VERSION * 10_000 + Math.round(Number.parseFloat(process.versions["unicode"] ?? "0") * 10);
 

@@ -2,8 +2,9 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { type StorageError, toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { OpenDatabase } from "../../../core/storage/database-pool.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
-import { CONVERSATION, HAS_TEXT, TURN_TEXT } from "../../../sessions/history/history.ts";
+import { CONVERSATION, HAS_TEXT, SEPARATED_TURNS, TURN_PARTS } from "../../../sessions/history/history.ts";
 import { readSessionIn } from "../../../sessions/session-store.ts";
+import { separate } from "../../../sessions/state/turn-text.ts";
 import { BLANK, type Document, SESSIONS } from "./document.ts";
 import type { DocumentWriter } from "./document-writer.ts";
 import { readDatabase } from "./index-file.ts";
@@ -112,11 +113,17 @@ function readConversation(session: OpenDatabase, afterSeq: number): Reading {
   let length = 0;
   for (const { type, ...row } of session.statement(MESSAGES).iterate(keptSeq) as Iterable<Omit<Message, "role"> & { type: string }>) {
     if (messages.length === READ_MESSAGES || length > READ_LENGTH) return { keptSeq, messages, hasMore: true, lastSeq };
-    // The final event of a failed turn does not contain its text.
-    const text = type === "turn_error" ? session.statement(TURN_TEXT).pluck().all(row.seq, row.seq, LIMITS.eventBytes).join("") : row.text;
     const isByUser = type === "turn_started" || type === "steered";
+    const text = isByUser ? row.text : answerOf(session, row, type === "turn_error");
     messages.push({ ...row, text, role: isByUser ? "user" : "agent", userId: isByUser ? row.userId : null });
     length += text.length;
   }
   return { keptSeq, messages, hasMore: false, lastSeq };
+}
+
+/** Returns the separated text of the turn that ends at an event. The final event of a failed turn does not contain its text. */
+function answerOf(session: OpenDatabase, { seq, text }: Pick<Message, "seq" | "text">, hasFailed: boolean): string {
+  if (!hasFailed && session.statement(SEPARATED_TURNS).get(seq, seq) === undefined) return text;
+  const parts = session.statement(TURN_PARTS).pluck().all(seq, seq, LIMITS.eventBytes) as string[];
+  return separate(parts) ?? (hasFailed ? parts.join("") : text);
 }

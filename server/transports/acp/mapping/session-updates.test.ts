@@ -37,6 +37,13 @@ function shown(...bodies: EventBody[]): unknown {
 const printed = (value: string) => [{ type: "content", content: { type: "text", text: value } }];
 
 describe("who said what", () => {
+  test("an empty line separates the texts around a question, but not those around a tool call, which editors show", () => {
+    const question: EventBody = { type: "question_requested", requestId: "q", question: "Who?" };
+    const updates = told(logOf(text("One."), question, text("Two"), text("."), start(), question, text("Three.")));
+    const chunks = updates.filter(({ sessionUpdate }) => sessionUpdate === "agent_message_chunk").map(({ content }) => content);
+    expect(chunks).toMatchObject(["One.", "\n\nTwo", ".", "Three."].map((value) => ({ text: value })));
+  });
+
   test("what a person says is told with who it was", () => {
     const [update] = new SessionUpdates({ cwd: CWD }).take(logOf(STARTED)[0] as DurableEvent);
     expect(update).toEqual({

@@ -4,6 +4,7 @@ import { commandsUpdate } from "./commands.ts";
 import { contentBlock } from "./media-blocks.ts";
 import { MessageIds } from "./message-ids.ts";
 import { type NoticeEvent, noticeOf } from "./notices.ts";
+import { Paragraphs } from "./paragraphs.ts";
 import { configOptions } from "./settings.ts";
 import { type KnownToolCall, ToolCallUpdates, toolCallIdOf } from "./tool-call-updates.ts";
 
@@ -35,6 +36,7 @@ export class SessionUpdates {
   readonly #takesBooleans: boolean;
   readonly #toolCalls: ToolCallUpdates;
   readonly #messageIds = new MessageIds();
+  readonly #paragraphs = new Paragraphs();
   /** Turns that the client has started, until they end. */
   readonly #ownTurns = new Set<string>();
   #currentModeId: string | null = null;
@@ -62,6 +64,7 @@ export class SessionUpdates {
    */
   take(event: DurableEvent): SessionUpdate[] {
     const updates = this.#updatesOf(event);
+    this.#paragraphs.separate(event, updates);
     const last = updates.length - 1;
     for (const [index, update] of updates.entries()) update._meta = metaOf(event, index === last);
     return updates;

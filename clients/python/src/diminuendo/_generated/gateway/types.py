@@ -218,6 +218,8 @@ class ActiveTurn(TypedDict):
     """Start of the turn, in Unix milliseconds."""
     text: str
     """Text that the agent has written in this turn, up to `lastSeq`."""
+    separatedText: NotRequired[str]
+    """The same text for display, as in `HistoryMessage`. Absent if it equals `text`."""
     retry: NotRequired[ModelRetry]
     """Current wait for the agent's model, as reported by `agent.retrying`. Absent if the agent is not waiting."""
 
@@ -3482,6 +3484,10 @@ class HistoryMessage(TypedDict):
     """Author of the message."""
     text: str
     """Text of the message."""
+    separatedText: NotRequired[str]
+    """Text of an agent's message for display: an empty line separates the texts before and after a tool call, question or permission
+    request. Absent if it equals `text`.
+    """
     ts: UnixMillis
     """Time of the message, in Unix milliseconds."""
     attachments: NotRequired[list[Media]]

@@ -1,0 +1,13 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/** Text of an agent around its tool calls. */
+@requirements("gateway-v2")
+enum SeparatedTextRules {
+  /**
+   * If an agent has written text before and after a tool call, and `text` has no empty line there, its message in the history and
+   * `activeTurn` of `state_snapshot` have `separatedText` with one.
+   */
+  `WS-SEPARATED-1`,
+}
