@@ -1225,6 +1225,7 @@ export function serializeErrorDetail(value: ErrorDetail): string {
 
 export function serializeActiveTurn(value: ActiveTurn): string {
   let json = "{\"turnId\":\"" + value.turnId + "\",\"startedAt\":" + jsonNumber(value.startedAt) + ",\"text\":" + JSON.stringify(value.text);
+  if (value.separatedText !== undefined) json += ",\"separatedText\":" + JSON.stringify(value.separatedText);
   if (value.retry !== undefined) json += ",\"retry\":" + serializeModelRetry(value.retry);
   return json + "}";
 }
@@ -1251,6 +1252,7 @@ export function serializeFailedTurn(value: FailedTurn): string {
 
 export function serializeHistoryMessage(value: HistoryMessage): string {
   let json = "{\"seq\":" + jsonNumber(value.seq) + ",\"turnId\":\"" + value.turnId + "\",\"role\":\"" + value.role + "\",\"text\":" + JSON.stringify(value.text) + ",\"ts\":" + jsonNumber(value.ts);
+  if (value.separatedText !== undefined) json += ",\"separatedText\":" + JSON.stringify(value.separatedText);
   if (value.attachments !== undefined) json += ",\"attachments\":" + `[${value.attachments.map(serializeMedia).join(",")}]`;
   if (value.toolCalls !== undefined) json += ",\"toolCalls\":" + `[${value.toolCalls.map(serializeHistoryToolCall).join(",")}]`;
   if (value.stopReason !== undefined) json += ",\"stopReason\":\"" + value.stopReason + "\"";

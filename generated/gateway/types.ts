@@ -224,6 +224,8 @@ export interface ActiveTurn {
   startedAt: UnixMillis;
   /** Text that the agent has written in this turn, up to `lastSeq`. */
   text: string;
+  /** The same text for display, as in `HistoryMessage`. Absent if it equals `text`. */
+  separatedText?: string;
   /** Current wait for the agent's model, as reported by `agent.retrying`. Absent if the agent is not waiting. */
   retry?: ModelRetry;
 }
@@ -2363,6 +2365,11 @@ export interface HistoryMessage {
   role: "user" | "agent";
   /** Text of the message. */
   text: string;
+  /**
+   * Text of an agent's message for display: an empty line separates the texts before and after a tool call, question or permission
+   * request. Absent if it equals `text`.
+   */
+  separatedText?: string;
   /** Time of the message, in Unix milliseconds. */
   ts: UnixMillis;
   /** Files sent with a user's message. */

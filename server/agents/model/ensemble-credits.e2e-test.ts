@@ -52,3 +52,18 @@ test("many turns at once spend no more than the balance and one request, even if
   // What is left is enough for a turn alone.
   if (Number(available) >= 1.24) expect(await client.runTurn(sessions[0] ?? "", "word")).toMatchObject({ type: "turn_complete" });
 });
+
+test("requests that an overloaded endpoint rejects neither cost credits nor leave any reserved", async () => {
+  const endpoint = await startEndpoint("openai", (_, index) => ({ status: 529, headers: index === 0 ? {} : { "retry-after": "3600" } }));
+  // The balance covers one request.
+  const pricing = { reserve: "0.1", outputTokens: "1" };
+  const entry = { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m", outputTokens: 1000, pricing } as const;
+  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ assistant: entry }) });
+  await gateway.request("POST", "/api/v1/billing/grants", { body: { amount: "1" } });
+  const client = await gateway.connect();
+  const sessionId = await client.createSession("assistant", { name: "Named" });
+  await client.join(sessionId);
+  expect(await client.runTurn(sessionId, "Go")).toMatchObject({ code: "AGENT_UNAVAILABLE" });
+  expect(endpoint.requests).toHaveLength(2);
+  expect(await (await gateway.request("GET", "/api/v1/billing/balance")).json()).toMatchObject({ available: "1", reserved: "0" });
+});

@@ -29,5 +29,7 @@ export function reasonIn(value: unknown): string | undefined {
   if (value instanceof Error) return value.message;
   if (Array.isArray(value)) return reasonIn(value[0]);
   if (!isRecord(value)) return undefined;
-  return reasonIn(value["error"]) ?? reasonIn(value["message"] ?? value["detail"]);
+  // The event `response.failed` of OpenAI's Responses API has its error in `response`.
+  const failed = isRecord(value["response"]) ? value["response"] : value;
+  return reasonIn(failed["error"] ?? value["error"]) ?? reasonIn(value["message"] ?? value["detail"]);
 }

@@ -39,6 +39,21 @@ test("a turn is found as soon as it has ended, with its session, author and mark
   expect(await Promise.all([`q=${"a".repeat(256)}`, "q=%00%22*", `q=${"aB+".repeat(85)}`].map(status))).toEqual([200, 200, 200]);
 });
 
+test("the texts around a tool call are separate words", async () => {
+  const agents = new ScriptedAgents();
+  const { client, search } = await startSearchedGateway({ catalogue: agents.catalogue });
+  const sessionId = await client.createSession("scripted", { name: "Talk" });
+  await client.join(sessionId);
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "go" }, "ack");
+  const { output } = await agents.next();
+  output.text("Looking");
+  output.emit({ type: "tool_call_start", toolCallId: "a", toolName: "look" });
+  output.text("Found");
+  await client.request({ type: "stop_turn", sessionId }, "ack");
+  await client.turnEnd(turnId);
+  expect(bracketed((await search("found")).items[0]?.snippet ?? [])).toMatch(/^Looking\s+\[Found\]$/);
+});
+
 test("guidance is found, and so is the text of turns that were stopped or have failed", async () => {
   const agents = new ScriptedAgents();
   const { client, search } = await startSearchedGateway({ catalogue: agents.catalogue });
