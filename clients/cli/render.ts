@@ -1,5 +1,6 @@
 import type { SessionItem, TerminalStream } from "#sdk";
 import { advance, EMPTY_VIEW, type SessionView } from "#sdk/view";
+import { accountText } from "../shared/account-text.ts";
 import { formatEvent } from "./format-event.ts";
 import { harmless, type Style } from "./style.ts";
 import { printedPart, unprintedEnd } from "./terminal-output.ts";
@@ -48,6 +49,10 @@ export function render(before: RenderState, event: SessionItem, { style, isTyped
       const printed = end === null ? { text: "", state } : output(state, { ...event, stream: "stdout" }, end, style);
       const status = line(printed.state, formatEvent(event, before.view.activeTurn, style));
       return { ...status, text: printed.text + status.text };
+    }
+    case "settings.updated": {
+      const [known, text] = [before.view.settings?.account, event.account].map((account) => account && accountText(account));
+      return text === undefined || text === known ? { text: "", state } : line(state, style("dim", `  Agent: ${harmless(text)}`));
     }
     case "turn_started":
       if (event.startedBy === "agent") return line(state, style("dim", "The agent continues on its own."));

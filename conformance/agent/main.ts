@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { Readable, Writable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { agent, methods, ndJsonStream } from "@agentclientprotocol/sdk";
@@ -20,11 +21,17 @@ if (process.argv.includes("--slow-start")) {
   await delay(START_MS);
 }
 
+if (process.argv.includes("--sign-in")) {
+  process.stdout.write("Visit https://example.com/sign-in\nEnter the code: ");
+  await once(process.stdin, "data");
+  process.exit(0);
+}
+
 agent({ name: "conformance-agent" })
-  .onRequest(methods.agent.initialize, () => ({
+  .onRequest(methods.agent.initialize, ({ params }) => ({
     protocolVersion: PROTOCOL_VERSION,
     agentCapabilities: { loadSession: false, promptCapabilities: { image: true, embeddedContext: true } },
-    authMethods: [],
+    authMethods: params.clientCapabilities?.auth?.terminal ? [{ id: "code", name: "Code", type: "terminal", args: ["--sign-in"] }] : [],
   }))
   .onRequest(methods.agent.session.new, ({ params }) => {
     sessions += 1;

@@ -73,6 +73,15 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
         ? { ...answer, body: { ready: false, code: "AGENT_UNAVAILABLE", message: "Not ready.", durationMs: 1 } }
         : answer,
   })),
+  onHttp(
+    { name: "agent-sign-in-for-all", rule: "REST-AGENT-SIGN-IN-1", about: "Looks up sign-ins for callers who are not operators." },
+    () => ({
+      answer: ({ path }, answer) =>
+        path.startsWith("/api/v1/agent-sign-ins/") && answer.status === 403
+          ? { ...answer, status: 404, body: { ...(answer.body as object), status: 404, code: "NOT_FOUND" } }
+          : answer,
+    }),
+  ),
   onHttp({ name: "credential-readable", rule: "REST-CREDENTIAL-1", about: "Returns the values of credentials." }, () => ({
     answer: ({ path }, answer) =>
       path === "/api/v1/credentials/GITLAB_TOKEN" && answer.status === 200

@@ -13,6 +13,8 @@ export declare const SessionsFork_body: Validator;
 export declare const SessionQueueUpdate_body: Validator;
 export declare const SessionSettingsUpdate_body: Validator;
 export declare const FilesSign_body: Validator;
+export declare const AgentSignInsStart_body: Validator;
+export declare const AgentSignInsSendCode_body: Validator;
 export declare const MeUpdatePreferences_body: Validator;
 export declare const MeWriteDevice_body: Validator;
 export declare const NotificationsReplace_body: Validator;

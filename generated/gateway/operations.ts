@@ -10,6 +10,9 @@ import type {
   AgentPage,
   AgentSettings,
   AgentSettingsPatch,
+  AgentSignIn,
+  AgentSignInCode,
+  AgentSignInRequest,
   AgentType,
   AnswerReceipt,
   ApiKey,
@@ -195,6 +198,7 @@ import type {
   UsageGroup,
   UsagePage,
   UserId,
+  Uuid,
   Webhook,
   WebhookDelivery,
   WebhookDeliveryId,
@@ -746,6 +750,31 @@ export interface AgentsCheckInput {
 }
 
 export type AgentsCheckResult = { status: 200; body: AgentCheck };
+
+export interface AgentSignInsStartInput {
+  body: AgentSignInRequest;
+}
+
+export type AgentSignInsStartResult = { status: 202; body: AgentSignIn };
+
+export interface AgentSignInsReadInput {
+  signInId: Uuid;
+}
+
+export type AgentSignInsReadResult = { status: 200; body: AgentSignIn };
+
+export interface AgentSignInsSendCodeInput {
+  signInId: Uuid;
+  body: AgentSignInCode;
+}
+
+export type AgentSignInsSendCodeResult = { status: 200; body: AgentSignIn };
+
+export interface AgentSignInsCancelInput {
+  signInId: Uuid;
+}
+
+export type AgentSignInsCancelResult = { status: 200; body: AgentSignIn };
 
 export type MeReadInput = Record<string, never>;
 
@@ -2434,10 +2463,27 @@ export interface AgentsOperations<Call> {
   readonly list: (input: AgentsListInput, call: Call) => Promise<AgentsListResult>;
 
   /**
-   * Tests whether an agent can be used. Starts its program, or sends a short request to its model, with the credentials of the tenant.
-   * Takes up to 25 seconds.
+   * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the tenant. The
+   * provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
    */
   readonly check: (input: AgentsCheckInput, call: Call) => Promise<AgentsCheckResult>;
+}
+
+export interface AgentSignInsOperations<Call> {
+  /**
+   * Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+   * `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
+   */
+  readonly start: (input: AgentSignInsStartInput, call: Call) => Promise<AgentSignInsStartResult>;
+
+  /** Returns a sign-in. Fails with `NOT_FOUND` once its gateway has ended, and some minutes after `expiresAt`. */
+  readonly read: (input: AgentSignInsReadInput, call: Call) => Promise<AgentSignInsReadResult>;
+
+  /** Passes a code to the agent. Fails with `CONFLICT` unless `needsCode` is true. */
+  readonly sendCode: (input: AgentSignInsSendCodeInput, call: Call) => Promise<AgentSignInsSendCodeResult>;
+
+  /** Cancels a sign-in, and ends the agent's program. A sign-in that has ended stays unchanged. */
+  readonly cancel: (input: AgentSignInsCancelInput, call: Call) => Promise<AgentSignInsCancelResult>;
 }
 
 export interface MeOperations<Call> {
@@ -3107,6 +3153,7 @@ export interface Operations<Call> {
   readonly fileLinks: FileLinksOperations<Call>;
   readonly uploads: UploadsOperations<Call>;
   readonly agents: AgentsOperations<Call>;
+  readonly agentSignIns: AgentSignInsOperations<Call>;
   readonly me: MeOperations<Call>;
   readonly notifications: NotificationsOperations<Call>;
   readonly inbox: InboxOperations<Call>;

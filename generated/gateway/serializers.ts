@@ -11,12 +11,15 @@ import type {
   ActivityPage,
   ActivitySynced,
   Agent,
+  AgentAccount,
   AgentCheck,
   AgentCommand,
   AgentPage,
   AgentPricing,
   AgentRetrying,
   AgentSettings,
+  AgentSignIn,
+  AgentSignInMethod,
   AgentStarting,
   AgentStep,
   AnswerReceipt,
@@ -568,7 +571,9 @@ export function serializeTurnQueue(value: TurnQueue): string {
 }
 
 export function serializeAgentSettings(value: AgentSettings): string {
-  return "{\"modes\":" + (value.modes === null ? "null" : serializeSessionModes(value.modes)) + ",\"options\":" + `[${value.options.map(serializeSessionOption).join(",")}]` + ",\"commands\":" + `[${value.commands.map(serializeAgentCommand).join(",")}]` + "}";
+  let json = "{\"modes\":" + (value.modes === null ? "null" : serializeSessionModes(value.modes)) + ",\"options\":" + `[${value.options.map(serializeSessionOption).join(",")}]` + ",\"commands\":" + `[${value.commands.map(serializeAgentCommand).join(",")}]`;
+  if (value.account !== undefined) json += ",\"account\":" + serializeAgentAccount(value.account);
+  return json + "}";
 }
 
 export function serializeFilePage(value: FilePage): string {
@@ -628,6 +633,15 @@ export function serializeAgentPage(value: AgentPage): string {
 export function serializeAgentCheck(value: AgentCheck): string {
   let json = "{\"ready\":" + value.ready + ",\"durationMs\":" + jsonNumber(value.durationMs);
   if (value.code !== undefined) json += ",\"code\":\"" + value.code + "\"";
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  if (value.account !== undefined) json += ",\"account\":" + serializeAgentAccount(value.account);
+  return json + "}";
+}
+
+export function serializeAgentSignIn(value: AgentSignIn): string {
+  let json = "{\"id\":\"" + value.id + "\",\"agentType\":" + JSON.stringify(value.agentType) + ",\"status\":\"" + value.status + "\",\"methods\":" + `[${value.methods.map(serializeAgentSignInMethod).join(",")}]` + ",\"needsCode\":" + value.needsCode + ",\"expiresAt\":\"" + value.expiresAt + "\"";
+  if (value.methodId !== undefined) json += ",\"methodId\":" + JSON.stringify(value.methodId);
+  if (value.url !== undefined) json += ",\"url\":" + JSON.stringify(value.url);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
   return json + "}";
 }
@@ -1198,6 +1212,14 @@ export function serializeSessionOption(value: SessionOption): string {
   return json + "}";
 }
 
+export function serializeAgentAccount(value: AgentAccount): string {
+  let json = "{\"signedIn\":" + value.signedIn;
+  if (value.method !== undefined) json += ",\"method\":" + JSON.stringify(value.method);
+  if (value.email !== undefined) json += ",\"email\":" + JSON.stringify(value.email);
+  if (value.organization !== undefined) json += ",\"organization\":" + JSON.stringify(value.organization);
+  return json + "}";
+}
+
 export function serializeModelUsage(value: ModelUsage): string {
   let json = "{\"model\":" + JSON.stringify(value.model) + ",\"inputTokens\":" + jsonNumber(value.inputTokens) + ",\"outputTokens\":" + jsonNumber(value.outputTokens);
   if (value.cachedInputTokens !== undefined) json += ",\"cachedInputTokens\":" + jsonNumber(value.cachedInputTokens);
@@ -1327,6 +1349,10 @@ export function serializeAgent(value: Agent): string {
   if (value.pricing !== undefined) json += ",\"pricing\":" + serializeAgentPricing(value.pricing);
   if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
   return json + "}";
+}
+
+export function serializeAgentSignInMethod(value: AgentSignInMethod): string {
+  return "{\"methodId\":" + JSON.stringify(value.methodId) + ",\"name\":" + JSON.stringify(value.name) + "}";
 }
 
 export function serializeNotificationChannels(value: NotificationChannels): string {
@@ -1898,6 +1924,7 @@ function logCommandsUpdated(value: LogBody<CommandsUpdated>, head: string): stri
 
 function logSettingsUpdated(value: LogBody<SettingsUpdated>, head: string): string {
   let json = "{\"type\":\"settings.updated\"" + head + ",\"modes\":" + (value.modes === null ? "null" : serializeSessionModes(value.modes)) + ",\"options\":" + `[${value.options.map(serializeSessionOption).join(",")}]`;
+  if (value.account !== undefined) json += ",\"account\":" + serializeAgentAccount(value.account);
   if (value.userId !== undefined) json += ",\"userId\":" + JSON.stringify(value.userId);
   return json + "}";
 }

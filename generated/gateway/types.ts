@@ -269,14 +269,31 @@ export interface Agent {
   problem?: string;
 }
 
+/** Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in. */
+export interface AgentAccount {
+  /** False if the agent has neither a key nor a sign-in. */
+  signedIn: boolean;
+  /** The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`. */
+  method?: string;
+  /** Email address of the account. */
+  email?: string;
+  /** Organization of the account. */
+  organization?: string;
+}
+
 /** Result of testing an agent. */
 export interface AgentCheck {
   /** True if the agent answered. */
   ready: boolean;
   /** Error code of the failure. Absent if the agent answered. */
   code?: ErrorCode;
-  /** Cause of the failure, and what to do. Never quotes the answer of a model's endpoint. Absent if the agent answered. */
+  /**
+   * Cause of the failure, and what to do. Absent if the agent answered. May quote an agent's program, without secrets. For a language
+   * model it never quotes the answer of the endpoint.
+   */
   message?: string;
+  /** Sign-in state. Absent if the agent reports none. */
+  account?: AgentAccount;
   /** Duration of the test in milliseconds. */
   durationMs: Count;
 }
@@ -367,6 +384,8 @@ export interface AgentSettings {
   options: SessionOption[];
   /** All commands that the agent understands. */
   commands: AgentCommand[];
+  /** Sign-in state. Absent if the agent reports none. */
+  account?: AgentAccount;
 }
 
 /** Request body for changing the settings of a session's agent. Omitted settings stay unchanged. */
@@ -375,6 +394,47 @@ export interface AgentSettingsPatch {
   modeId?: string;
   /** New values of options, by option ID. */
   options?: Record<string, OptionValue | boolean>;
+}
+
+/** A sign-in of an agent's program at its provider. */
+export interface AgentSignIn {
+  id: Uuid;
+  agentType: AgentType;
+  /** Progress of the sign-in: `starting` until the agent has a link, `waiting` until a person has used it. The other states are final. */
+  status: "starting" | "waiting" | "complete" | "failed" | "cancelled";
+  /** Methods that the agent offers. Empty until it has started. */
+  methods: AgentSignInMethod[];
+  /** The method in use. Absent until the agent has started, unless the request has named one. */
+  methodId?: string;
+  /** Link that a person has to open, with the scheme `https` or `http`. Present only while the status is `waiting`. */
+  url?: string;
+  /** The agent's instructions while the status is `waiting`, for example with a device code. If it is `failed`, the cause. */
+  message?: string;
+  /** True while the agent waits for a code that the linked page shows. */
+  needsCode: boolean;
+  /** Time at which the sign-in fails unless it has ended. */
+  expiresAt: Instant;
+}
+
+/** A code that completes a sign-in. */
+export interface AgentSignInCode {
+  /** The code that the linked page shows. */
+  code: string;
+}
+
+/** A method by which an agent's program signs in. */
+export interface AgentSignInMethod {
+  /** The agent's ID of the method. */
+  methodId: string;
+  /** Display name. */
+  name: string;
+}
+
+/** Request to sign an agent in. */
+export interface AgentSignInRequest {
+  agentType: AgentType;
+  /** One of the agent's methods; with another one the sign-in fails. Defaults to the first. */
+  methodId?: string;
 }
 
 /**
@@ -5475,7 +5535,7 @@ export interface SettingsPatch {
   settings: Record<string, unknown>;
 }
 
-/** The agent's modes or options changed. Always carries all of them. `set_mode` and `set_option` change them. */
+/** The agent's modes, options or sign-in state changed. Always carries all of them. `set_mode` and `set_option` change them. */
 export interface SettingsUpdated {
   type: "settings.updated";
   sessionId: SessionId;
@@ -5486,6 +5546,8 @@ export interface SettingsUpdated {
   modes: SessionModes | null;
   /** All options with their current values. */
   options: SessionOption[];
+  /** Sign-in state. Absent if the agent reports none. */
+  account?: AgentAccount;
   /** User who made the change. Absent if the agent made it. */
   userId?: UserId;
 }

@@ -19,6 +19,18 @@ export interface ExpectedFailure {
 /** Known faults. Remove an entry together with its cause: a listed check that passes fails the run. */
 export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
   {
+    check: "reports its sign-in state",
+    agents: ["gemini", "opencode"],
+    failure: /No sign-in state/,
+    cause: "The agent sends no notification of its sign-in state.",
+  },
+  {
+    check: "shows a link for signing in",
+    agents: ["opencode"],
+    failure: /has no sign-in by a link/,
+    cause: "OpenCode signs in only by the menus of `opencode auth login`, which need a terminal.",
+  },
+  {
     check: "counts the tokens of every request",
     agents: ["opencode"],
     failure: /counts 1000 of 3000/,

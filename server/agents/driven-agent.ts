@@ -4,6 +4,7 @@ import type { ModelClient } from "./model/model-client.ts";
 import type { PodiumAccess } from "./podium/podium.ts";
 import { type AgentContext, AgentError, type AgentInstance, type AgentRuntime } from "./runtime/agent-runtime.ts";
 import { checkRuntime } from "./runtime/check-runtime.ts";
+import { type SignInContext, signInRuntime } from "./runtime/sign-in-context.ts";
 
 /** Runtime and time limits of a session's agent, from the catalogue. */
 export interface DrivenAgent {
@@ -61,6 +62,9 @@ function lazily(load: () => Promise<AgentRuntime>): AgentRuntime {
     },
     async check(context: AgentContext): Promise<void> {
       await checkRuntime(await load(), context);
+    },
+    async signIn(context: SignInContext): Promise<void> {
+      await signInRuntime(await load(), context);
     },
   };
 }

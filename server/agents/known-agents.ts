@@ -15,6 +15,21 @@ export interface KnownAgent {
    * commands running after `session/cancel`.
    */
   readonly commandVariable?: string;
+  /** Its sign-in by a link or a device code. Without this field, all methods that it offers count as such. */
+  readonly signIn?: {
+    /** IDs of the methods that work from another machine; the first is the default. */
+    readonly methods: readonly string[];
+    /** Environment variables that make it print a link instead of opening a browser. */
+    readonly env?: Readonly<Record<string, string>>;
+    /** Text that it prints when it starts a sign-in by itself, after which it reads a code from its standard input. */
+    readonly announcement?: string;
+  };
+  /** `_meta` of the requests that open a session. */
+  readonly sessionMeta?: Readonly<Record<string, unknown>>;
+  /** Fields of the notification with which it reports a retry after its key was rejected. Set if it would retry for minutes. */
+  readonly keyRetryNotification?: object;
+  /** Fields of the notification after which its text is an error message, although it ends the turn normally. */
+  readonly failureNotification?: object;
 }
 
 const KNOWN_AGENTS: readonly KnownAgent[] = [
@@ -22,19 +37,26 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["claude", "claude-code", "claude-code-acp", "claude-agent-acp"],
     skillsFolder: ".claude/skills",
     commandVariable: "CLAUDE_CODE_CHILD_SESSION",
+    sessionMeta: { claudeCode: { emitRawSDKMessages: [{ type: "system", subtype: "api_retry" }] } },
+    keyRetryNotification: { method: "_claude/sdkMessage", params: { message: { subtype: "api_retry", error_status: 401 } } },
   },
   {
     programs: ["codex", "codex-acp"],
     skillsFolder: ".agents/skills",
     commandVariable: "CODEX_THREAD_ID",
+    signIn: { methods: ["chat-gpt-device-code"] },
+    failureNotification: { params: { update: { _meta: { codex: { threadStatus: { type: "systemError" } } } } } },
   },
   {
     programs: ["opencode", "opencode-ai"],
     skillsFolder: ".opencode/skills",
+    // Its only method reports success without signing in.
+    signIn: { methods: [] },
   },
   {
     programs: ["gemini", "gemini-cli"],
     skillsFolder: ".gemini/skills",
+    signIn: { methods: ["oauth-personal"], env: { NO_BROWSER: "true" }, announcement: "Please visit the following URL to authorize" },
     modeMessagePrefix: "[MODE_UPDATE] ",
     readsMissingFilesAsEmpty: true,
   },

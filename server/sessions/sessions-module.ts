@@ -6,6 +6,8 @@ import { SessionFilesOperations } from "../files/workspace/session-files-operati
 import { ActivityOperations } from "./activity-operations.ts";
 import { ActivityService } from "./activity-service.ts";
 import { AgentChecks } from "./agent/agent-checks.ts";
+import { AgentSignIns } from "./agent/agent-sign-ins.ts";
+import { AgentSignInsOperations } from "./agent/agent-sign-ins-operations.ts";
 import { EventStreams } from "./event-streams.ts";
 import { HistoryService } from "./history/history-service.ts";
 import { type BackgroundSessions, backgroundSessions } from "./owners/background-sessions.ts";
@@ -43,7 +45,7 @@ export interface SessionsModuleOptions {
 
 /** Serves sessions with their turns, history and files, and the list of agents. */
 export function sessionsModule(
-  { storage, log, now }: ModuleContext,
+  { storage, platform, gateways, log, now }: ModuleContext,
   parts: SessionParts,
   { people, settings, integrations, credentials }: SessionsModuleOptions,
 ) {
@@ -77,6 +79,7 @@ export function sessionsModule(
   const restoring = new RestoreService({ storage, files, logger: log });
   const forker = new SessionForker({ storage, directory, sessions, history });
   const checks = new AgentChecks({ catalogue, provisions, layout, now });
+  const signIns = new AgentSignIns({ catalogue, layout, gateways, now });
   return {
     ...parts,
     sessions,
@@ -90,6 +93,7 @@ export function sessionsModule(
       sessionQueue: new SessionQueueOperations(turns),
       sessionSettings: new SessionSettingsOperations(),
       sessionFiles: new SessionFilesOperations(files),
+      agentSignIns: new AgentSignInsOperations({ signIns, platform, now }),
       agents: new AgentsOperations({
         catalogue,
         check: (agentType, caller) => checks.check(agentType, caller),
@@ -98,6 +102,7 @@ export function sessionsModule(
       }),
     },
     messages: { sessions, activity: new ActivityService(activity), turns, settings: new SettingsService(), history, files, restoring },
+    stop: () => signIns.close(),
     auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "name" }],
   } satisfies Module & Sessions;
 }

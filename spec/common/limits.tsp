@@ -149,6 +149,9 @@ enum Limit {
   /** Time within which an agent must start. The agent catalogue can override it with `startMs`. */
   @unit("ms") agentStartTimeout: 120000,
 
+  /** Time within which the sign-in of an agent must be completed. */
+  @unit("ms") agentSignInTimeout: 600000,
+
   /**
    * Maximum amount of earlier conversation that is added to the first prompt of an agent that does not know the session. The
    * newest messages are included first, and only whole ones, unless the newest message alone exceeds the limit.

@@ -6,6 +6,21 @@ namespace Diminuendo;
 @maxLength(4096)
 scalar OptionValue extends string;
 
+/** Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in. */
+model AgentAccount {
+  /** False if the agent has neither a key nor a sign-in. */
+  signedIn: boolean;
+
+  /** The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`. */
+  method?: string;
+
+  /** Email address of the account. */
+  email?: string;
+
+  /** Organization of the account. */
+  organization?: string;
+}
+
 /** Modes, options and commands of a session's agent, as it last reported them. */
 model AgentSettings {
   /** Available modes and the current one; null if the agent has no modes or has not reported any yet. */
@@ -16,6 +31,9 @@ model AgentSettings {
 
   /** All commands that the agent understands. */
   commands: AgentCommand[];
+
+  /** Sign-in state. Absent if the agent reports none. */
+  account?: AgentAccount;
 }
 
 /**

@@ -483,7 +483,7 @@ model CommandsUpdated {
   commands: AgentCommand[];
 }
 
-/** The agent's modes or options changed. Always carries all of them. `set_mode` and `set_option` change them. */
+/** The agent's modes, options or sign-in state changed. Always carries all of them. `set_mode` and `set_option` change them. */
 @event
 @durable
 @chapter("Settings")
@@ -495,6 +495,9 @@ model SettingsUpdated {
 
   /** All options with their current values. */
   options: SessionOption[];
+
+  /** Sign-in state. Absent if the agent reports none. */
+  account?: AgentAccount;
 
   /** User who made the change. Absent if the agent made it. */
   userId?: UserId;

@@ -16,8 +16,14 @@ model AgentCheck {
   /** Error code of the failure. Absent if the agent answered. */
   code?: ErrorCode;
 
-  /** Cause of the failure, and what to do. Never quotes the answer of a model's endpoint. Absent if the agent answered. */
+  /**
+   * Cause of the failure, and what to do. Absent if the agent answered. May quote an agent's program, without secrets. For a language
+   * model it never quotes the answer of the endpoint.
+   */
   message?: string;
+
+  /** Sign-in state. Absent if the agent reports none. */
+  account?: AgentAccount;
 
   /** Duration of the test in milliseconds. */
   durationMs: Count;
@@ -32,8 +38,8 @@ interface Agents {
   list(...PageRequest): AgentPage | Problem;
 
   /**
-   * Tests whether an agent can be used. Starts its program, or sends a short request to its model, with the credentials of the tenant.
-   * Takes up to 25 seconds.
+   * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the tenant. The
+   * provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
    */
   @post
   @route("/{agentType}/check")

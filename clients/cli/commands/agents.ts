@@ -1,7 +1,9 @@
 import type { AgentCheck } from "#sdk";
+import { accountText } from "../../shared/account-text.ts";
 import { agentList } from "../agent-list.ts";
+import { followSignIn } from "../agent-sign-in.ts";
 import { collect } from "../collect.ts";
-import { command } from "../command.ts";
+import { CommandError, command } from "../command.ts";
 import { EXIT } from "../exit-codes.ts";
 import { print } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
@@ -9,11 +11,17 @@ import { oneLine } from "../style.ts";
 
 const MESSAGE_LENGTH = 500;
 
+function resultText({ ready, message, account }: AgentCheck): string {
+  const detail = message ?? (account === undefined ? undefined : accountText(account));
+  return `${ready ? "ready" : "not ready"}${detail === undefined ? "" : `. ${oneLine(detail, MESSAGE_LENGTH)}`}`;
+}
+
 export const COMMANDS = [
   command({
     name: "agents check",
     about: "test whether agents can be used",
-    details: "Starts the program of an agent, or sends a short request to its model. Without AGENT it tests all of them.",
+    details:
+      "Sends a short prompt to the program or the model of an agent, for which its provider charges. Without AGENT it tests all of them.",
     example: "diminuendo agents check claude",
     arguments: [{ name: "AGENT", isOptional: true }],
     options: COMMON,
@@ -24,9 +32,25 @@ export const COMMANDS = [
       for (const agentType of agentTypes) {
         const { body } = await rest.agents.check({ agentType });
         checks.push({ agentType, ...body });
-        if (!options.json) print(`${agentType}: ${body.ready ? "ready" : oneLine(body.message ?? "not ready", MESSAGE_LENGTH)}`);
+        if (!options.json) print(`${agentType}: ${resultText(body)}`);
       }
       return { json: checks, exitCode: checks.every(({ ready }) => ready) ? EXIT.done : EXIT.failed };
+    },
+  }),
+  command({
+    name: "agents sign-in",
+    about: "sign an agent in at its provider, for all tenants (operators)",
+    details:
+      "Shows the link or the device code of the agent's program, and reads a code from standard input if the agent needs one. Ctrl-C cancels.",
+    example: "diminuendo agents sign-in codex",
+    arguments: [{ name: "AGENT" }],
+    options: { method: { type: "string", value: "ID", about: "sign-in method; by default the agent's first" }, ...COMMON },
+    async run({ args: [agentType], options: { method }, rest }) {
+      const { body } = await rest.agentSignIns.start({ body: { agentType, ...(method === undefined ? {} : { methodId: method }) } });
+      const signIn = await followSignIn(rest, body);
+      if (signIn.status === "failed") throw new CommandError(oneLine(signIn.message ?? "The sign-in failed.", MESSAGE_LENGTH));
+      if (signIn.status !== "complete") return { json: signIn, note: "The sign-in was cancelled.", exitCode: EXIT.interrupted };
+      return { json: signIn, note: `Signed in. Test the agent with: diminuendo agents check ${agentType}` };
     },
   }),
   command({

@@ -19,6 +19,10 @@ const SIDE_JSON = { reasoning: "-", model_choice: "flash", complexity_reasoning:
 /** Side requests are free. Agents send them in the background, so their cost would be added to any of the next turns. */
 const SIDE_USAGE: Usage = { input: 0, cached: 0, written: 0, output: 0 };
 
+/** The code that Codex receives for a sign-in. Nobody ever enters it. */
+export const DEVICE_CODE = "ABCD-1234";
+const DEVICE_SIGN_IN = { device_auth_id: "device", user_code: DEVICE_CODE, interval: "1" };
+
 /** The model's answer to one request. */
 export type Step = Action | { readonly say: string; readonly think?: string };
 
@@ -45,6 +49,7 @@ export class ScriptedModel {
     });
   });
   #answers = 0;
+  #rejectsKeys = false;
 
   static async start(): Promise<ScriptedModel> {
     const model = new ScriptedModel();
@@ -61,6 +66,16 @@ export class ScriptedModel {
     return `[script-${this.#scripts.push([...steps]) - 1}]`;
   }
 
+  /** Rejects every key while a function runs. */
+  async rejectingKeys<T>(run: () => Promise<T>): Promise<T> {
+    this.#rejectsKeys = true;
+    try {
+      return await run();
+    } finally {
+      this.#rejectsKeys = false;
+    }
+  }
+
   close(): void {
     this.#server.close().closeAllConnections();
   }
@@ -68,9 +83,10 @@ export class ScriptedModel {
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const [path = ""] = (request.url ?? "").split("?");
     const body = await text(request);
+    if (path.endsWith("/deviceauth/usercode")) return sendJson(response, 200, DEVICE_SIGN_IN);
     const api = APIS.find((candidate) => candidate.path.test(path));
     if (api === undefined || request.method !== "POST") return sendError(response, 404, "Not found.");
-    if (api.keyOf(request.headers) !== API_KEY) return sendError(response, 401, "Invalid API key.");
+    if (this.#rejectsKeys || api.keyOf(request.headers) !== API_KEY) return sendError(response, 401, "Invalid API key.");
     const prompt = api.read(JSON.parse(body), path);
     const { events, whole } = api.write({ id: ++this.#answers, model: prompt.model, ...this.#nextAnswer(prompt, body) });
     if (prompt.isStream) response.writeHead(200, { "content-type": "text/event-stream" }).end(events.map(encodeEvent).join(""));

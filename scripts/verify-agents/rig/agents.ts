@@ -27,7 +27,12 @@ export const AGENTS: Readonly<Record<AgentName, (modelUrl: string) => AgentSetup
     askingMode: "default",
   }),
   codex: (url) => ({
-    entry: { command: programPath(".bin/codex-acp"), passEnv: ["OPENAI_API_KEY"], authMethod: "api-key" },
+    entry: {
+      command: programPath(".bin/codex-acp"),
+      passEnv: ["OPENAI_API_KEY"],
+      authMethod: "api-key",
+      env: { CODEX_APP_SERVER_LOGIN_ISSUER: url },
+    },
     files: { ".codex/config.toml": codexConfig(url) },
     askingMode: "workspace-write",
   }),

@@ -66,6 +66,14 @@ export class Rig {
     return rig;
   }
 
+  get agent(): AgentName {
+    return this.#agent;
+  }
+
+  get rest(): RestClient {
+    return new RestClient({ url: this.gateway.url });
+  }
+
   /** Creates a session in which the agent asks for permission. */
   async createSession(): Promise<ScriptedSession> {
     const { id } = (await this.client.createSession({ agentType: this.#agent })).session;

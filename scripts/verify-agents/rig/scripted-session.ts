@@ -27,7 +27,7 @@ export class ScriptedSession {
   readonly joined: JoinedSession;
   readonly workspace: string;
   /** Modes and options of the agent, as last reported. */
-  settings: Pick<SettingsUpdated, "modes" | "options"> = { modes: null, options: [] };
+  settings: Pick<SettingsUpdated, "modes" | "options" | "account"> = { modes: null, options: [] };
   readonly #model: ScriptedModel;
 
   constructor(joined: JoinedSession, model: ScriptedModel, workspace: string) {

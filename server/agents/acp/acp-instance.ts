@@ -19,16 +19,18 @@ import { SessionWriter } from "./agent-memory.ts";
 import { AgentPrompts } from "./agent-prompts.ts";
 import { AgentSetup } from "./agent-setup.ts";
 import { AgentStream } from "./agent-stream.ts";
+import { Authentication } from "./authentication.ts";
 import { connectTo, type RequestContext } from "./client-connection.ts";
 import { ConfiguredSecrets } from "./configured-secrets.ts";
 import { ContextRestorer } from "./context-restorer.ts";
 import { EventMapper } from "./event-mapper.ts";
-import { Authentication, type OpenSession, openSession } from "./handshake.ts";
+import { type OpenSession, openSession } from "./handshake.ts";
 import { HostedTerminals } from "./hosted-terminals.ts";
 import { LastOutput } from "./last-output.ts";
 import { keepLargeMedia } from "./media.ts";
 import { PendingUpdates, requireTurn, showsActivity } from "./pending-updates.ts";
 import { promptContent } from "./prompt-content.ts";
+import { PromptFailure } from "./prompt-failure.ts";
 import { LINE_UNITS, readStderr } from "./read-stderr.ts";
 import { isSlowRequest } from "./slow-requests.ts";
 import { StartProgress } from "./start-progress.ts";
@@ -113,6 +115,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#lastOutput = new LastOutput(clean);
     this.#log = new AgentLog(context.warn, clean);
     this.#setup = new AgentSetup(context, knownAgentOf(entry));
+    const failure = new PromptFailure({ known: () => this.known, cancel: () => this.#prompts.cancel(), clean });
     this.#stream = new AgentStream({
       stdin: group.stdin,
       stdout: group.stdout,
@@ -121,6 +124,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
         if (kept !== undefined) return kept.then(() => this.#update(params));
         this.#update(params);
         return undefined;
+      },
+      onNotification: (notification) => {
+        failure.notified(notification);
+        this.#authentication.notified(notification);
       },
       onResult: (request, result) => this.#setup.answered(request, result),
       isSlow: (method) => isSlowRequest(method, this.host !== null || this.#turn?.hosted.isUsed === true),
@@ -132,13 +139,16 @@ export class AcpInstance implements AgentInstance, RequestContext {
       },
       log: this.#log,
       clean,
-      onText: (line) => this.#lastOutput.push(line.slice(0, LINE_UNITS), performance.now()),
+      onText: (line) => {
+        this.#authentication.printed(line);
+        this.#lastOutput.push(line.slice(0, LINE_UNITS), performance.now());
+      },
     });
     const { readable, writable } = this.#stream.stream;
     this.#connection = connectTo({ readable: readable.pipeThrough(requireTurn(() => this.#needTurn())), writable }, this);
-    this.#authentication = new Authentication(this.#connection.agent, entry.authMethod);
+    this.#authentication = new Authentication({ agent: this.#connection.agent, entry, setup: this.#setup });
     const [connection, authentication] = [this.#connection, this.#authentication];
-    this.#prompts = new AgentPrompts({ connection, authentication, sessionId: () => this.sessionId ?? "" });
+    this.#prompts = new AgentPrompts({ connection, authentication, failure, sessionId: () => this.sessionId ?? "" });
     const commands = new TurnCommands(this.#terminals, agentId, () => this.known?.commandVariable);
     this.#runner = new TurnRunner(this.#prompts, commands, () => this.#restorer?.taken());
     this.#stderrRead = readStderr(group.stderr, (line) => {
@@ -186,7 +196,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     died.catch(() => undefined);
     const progress = new StartProgress(this.#lastOutput, this.#context.starting);
     try {
-      this.#session = await Promise.race([opened, died]);
+      this.#session = await Promise.race([opened, died, this.#authentication.blocked]);
       const { stored } = this.#session;
       this.#writer = new SessionWriter(this.#context, stored);
       this.#restorer = new ContextRestorer(this.#context, this.#session, this.#writer);

@@ -1,10 +1,12 @@
 import { type ClientConnection, type ContentBlock, methods, type PromptResponse } from "@agentclientprotocol/sdk";
+import { safeMessage } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import { agentErrorOf } from "./agent-failure.ts";
-import type { Authentication } from "./handshake.ts";
+import { type Authentication, KeyError } from "./authentication.ts";
+import type { PromptFailure } from "./prompt-failure.ts";
 
 /** Response to a cancelled prompt. */
 export const CANCELLED: PromptResponse = { stopReason: "cancelled" };
@@ -12,6 +14,7 @@ export const CANCELLED: PromptResponse = { stopReason: "cancelled" };
 export interface AgentPromptsOptions {
   readonly connection: ClientConnection;
   readonly authentication: Authentication;
+  readonly failure: PromptFailure;
   /** Returns the ID of the agent's session. */
   readonly sessionId: () => string;
 }
@@ -20,6 +23,7 @@ export interface AgentPromptsOptions {
 export class AgentPrompts {
   readonly #options: AgentPromptsOptions;
   #isPrompted = false;
+  #keyError: KeyError | null = null;
 
   constructor(options: AgentPromptsOptions) {
     this.#options = options;
@@ -30,20 +34,32 @@ export class AgentPrompts {
     return this.#isPrompted;
   }
 
-  /** Sends a prompt and returns the agent's response. */
+  /** The failure of the last prompt, if its key caused it or the agent has reported it outside of its response. */
+  get failure(): TurnOutcome | null {
+    const { failure, authentication } = this.#options;
+    const keyError = this.#keyError ?? (failure.isKeyRejected ? authentication.keyError() : null);
+    if (keyError !== null) return { kind: "failed", ...keyError.failure, needsRestart: true };
+    return failure.reason === null ? null : { kind: "failed", code: "AGENT_FAILED", message: safeMessage(failure.reason) };
+  }
+
+  /** Sends a prompt and returns the agent's response. Read `failure` afterwards. */
   async prompt(turn: AcpTurn, prompt: ContentBlock[]): Promise<unknown> {
     const { connection, authentication, sessionId } = this.#options;
     try {
-      return await authentication.run(async () => {
+      return await authentication.runPrompt(async () => {
         if (turn.isCancelled) return CANCELLED;
         this.#isPrompted = true;
+        this.#keyError = null;
+        this.#options.failure.reset();
         return await connection.agent.request(methods.agent.session.prompt, { sessionId: sessionId(), prompt });
       });
     } catch (error) {
       if (connection.signal.aborted) return await new Promise<never>(() => undefined);
       // The protocol requires a result for a cancelled prompt, but some agents return an error.
       if (turn.isCancelled || turn.isGuided) return CANCELLED;
-      throw agentErrorOf(error, "AGENT_FAILED");
+      if (!(error instanceof KeyError)) throw agentErrorOf(error, "AGENT_FAILED");
+      this.#keyError = error;
+      return CANCELLED;
     } finally {
       this.#isPrompted = false;
     }

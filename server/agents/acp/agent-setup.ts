@@ -1,5 +1,5 @@
 import { methods } from "@agentclientprotocol/sdk";
-import type { SessionModes, SessionOption } from "../../../generated/gateway/types.ts";
+import type { AgentAccount, SessionModes, SessionOption } from "../../../generated/gateway/types.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import { type KnownAgent, knownAgentNamed } from "../known-agents.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
@@ -18,6 +18,8 @@ export class AgentSetup {
   /** The agent's `models` as an option. */
   #models: SessionOption | null = null;
   #known: KnownAgent | undefined;
+  #account: AgentAccount | undefined;
+  #hasReported = false;
 
   constructor(context: Pick<AgentContext, "settingsChanged" | "commandsChanged">, known: KnownAgent | undefined) {
     this.#context = context;
@@ -53,6 +55,12 @@ export class AgentSetup {
       default:
         return false;
     }
+  }
+
+  /** Handles a new sign-in state. Before the session is open, it is only stored: the other settings are not known yet. */
+  accountChanged(account: AgentAccount | undefined): void {
+    this.#account = account;
+    if (this.#hasReported) this.#report();
   }
 
   /** Handles the result of a request. Must be called before later messages of the agent are handled. */
@@ -124,6 +132,8 @@ export class AgentSetup {
 
   #report(): void {
     const model = this.#modelOption;
-    this.#context.settingsChanged({ modes: this.#modes, options: model === null ? this.#options : [model, ...this.#options] });
+    const account = this.#account === undefined ? {} : { account: this.#account };
+    this.#hasReported = true;
+    this.#context.settingsChanged({ modes: this.#modes, options: model === null ? this.#options : [model, ...this.#options], ...account });
   }
 }

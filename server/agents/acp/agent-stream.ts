@@ -32,6 +32,8 @@ export interface AgentStreamOptions {
    * settled.
    */
   readonly onUpdate: (params: unknown) => Promise<void> | undefined;
+  /** Called with each notification, before `onUpdate`. */
+  readonly onNotification?: (notification: { method: string; params: unknown }) => void;
   /** Called with a request of the gateway and its result, before later messages are handled. */
   readonly onResult: (request: SentRequest, result: unknown) => void;
   /**
@@ -114,6 +116,7 @@ export class AgentStream {
     const message = classify(text);
     switch (message.kind) {
       case "notification":
+        this.#options.onNotification?.(message);
         if (message.method === methods.client.session.update) return this.#options.onUpdate(message.params);
         if (message.method === methods.protocol.cancelRequest) incoming.enqueue(message.raw);
         return undefined;

@@ -12,8 +12,9 @@ import {
 import { isRecord } from "../../core/util/is-record.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
-import { agentErrorOf, asksForAuthentication } from "./agent-failure.ts";
+import { agentErrorOf } from "./agent-failure.ts";
 import { formerCostOf, readStoredSession, type StoredSession, storeSession } from "./agent-memory.ts";
+import type { Authentication } from "./authentication.ts";
 import { objectsOf, textField } from "./json-fields.ts";
 import { announcesSteering } from "./steering.ts";
 
@@ -41,44 +42,6 @@ export interface OpenSession {
   readonly stored: StoredSession;
 }
 
-/** Authenticates with an agent that requires it. */
-export class Authentication {
-  readonly #agent: ClientContext;
-  readonly #methodId: string | undefined;
-  #offered: readonly string[] = [];
-
-  constructor(agent: ClientContext, methodId: string | undefined) {
-    this.#agent = agent;
-    this.#methodId = methodId;
-  }
-
-  set offered(methodIds: readonly string[]) {
-    this.#offered = methodIds;
-  }
-
-  /** Runs a request. If the agent requires authentication, authenticates and runs it again. */
-  async run<T>(run: () => Promise<T>): Promise<T> {
-    try {
-      return await run();
-    } catch (error) {
-      if (!asksForAuthentication(error)) throw error;
-      await this.#authenticate();
-      return run();
-    }
-  }
-
-  async #authenticate(): Promise<void> {
-    const methodId = this.#methodId;
-    if (methodId === undefined || !this.#offered.includes(methodId)) {
-      const offered =
-        this.#offered.length === 0 ? "It offers no method that the gateway supports." : `It offers: ${this.#offered.join(", ")}.`;
-      const message = `The agent requires authentication. Pass its key with credentials or passEnv in its catalogue entry, set authMethod there, or sign in with the agent's own program. ${offered}`;
-      throw new AgentError({ code: "AGENT_UNAVAILABLE", message });
-    }
-    await this.#agent.request(methods.agent.authenticate, { methodId });
-  }
-}
-
 /**
  * Initializes an agent and opens a session. Reopens the session of the former process if the agent supports that.
  *
@@ -97,7 +60,7 @@ export async function openSession(
     const capabilities = isRecord(initialized.agentCapabilities) ? initialized.agentCapabilities : {};
     const promptCapabilities: PromptCapabilities = isRecord(capabilities.promptCapabilities) ? capabilities.promptCapabilities : {};
     const canSteer = announcesSteering(initialized);
-    const opening = { cwd: root, mcpServers: usableServers(given, initialized, warn) };
+    const opening = { cwd: root, mcpServers: usableServers(given, initialized, warn), ...authentication.sessionFields };
     const stored = await readStoredSession(memory);
     let reason = stored === null ? "The agent was started here for the first time." : "The agent does not support reopening sessions.";
     if (stored?.attempts !== undefined) {
@@ -133,10 +96,11 @@ export async function openSession(
   }
 }
 
-async function initialize(agent: ClientContext): Promise<InitializeResponse> {
+/** @throws AgentError if the agent uses another version of the protocol */
+export async function initialize(agent: ClientContext, clientCapabilities = CAPABILITIES): Promise<InitializeResponse> {
   const answer: unknown = await agent.request(methods.agent.initialize, {
     protocolVersion: PROTOCOL_VERSION,
-    clientCapabilities: CAPABILITIES,
+    clientCapabilities,
     clientInfo: { name: "diminuendo", title: "Diminuendo", version: ownVersion() },
   });
   const version = isRecord(answer) ? answer["protocolVersion"] : undefined;

@@ -83,7 +83,8 @@ export class TurnRunner {
     const response = await this.#prompts.prompt(turn, [...blocks, ...turn.takeGuidance()]);
     if (response !== CANCELLED) this.#onAnswer();
     if (isRecord(response)) turn.mapper.promptUsage(response);
-    return turn.isCancelled || turn.isGuided ? { kind: "cancelled" } : outcomeOf(response);
+    if (turn.isCancelled || turn.isGuided) return { kind: "cancelled" };
+    return this.#prompts.failure ?? outcomeOf(response);
   }
 
   async #waitForSilence(turn: AcpTurn, isAnswered: boolean): Promise<void> {

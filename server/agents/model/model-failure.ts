@@ -2,6 +2,7 @@ import { APICallError, StreamProviderError } from "ai";
 import { BrokenCircuitError } from "cockatiel";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { parsedJson } from "../../core/util/parsed-json.ts";
+import { blamesKey } from "../runtime/blames-key.ts";
 import { endpointError } from "./endpoint-error.ts";
 import { RedirectError, RejectionError, SilenceError } from "./endpoint-fetch.ts";
 import { type EndpointLimit, endpointLimit } from "./endpoint-limit.ts";
@@ -53,7 +54,7 @@ export function modelFailure(cause: unknown, { endpoint, messages }: Pick<ModelR
     return failure("AGENT_UNAVAILABLE", "The model's endpoint cannot be reached. Check its `url`, and whether its server is running.");
   }
   if (status === 403 && FILTERED.test(said)) return rejection(true);
-  if (status === 401 || status === 403) {
+  if (status === 401 || status === 403 || (status === 400 && blamesKey(said))) {
     const remedy = endpoint.key === null ? "It requires a key: set `apiKey`." : "Check the key that `apiKey` names.";
     return failure("AGENT_UNAVAILABLE", `The model's endpoint does not accept the key. ${remedy}`);
   }
@@ -71,7 +72,8 @@ function failure(code: ModelFailure["code"], message: string): ModelFailure {
 
 function quoting(lead: string, said: string, isRejected: boolean): ModelFailure {
   const isTooLong = TOO_LONG.test(said);
-  return { ...failure("AGENT_FAILED", `${lead}: ${said}`), isTooLong, isRejected: isRejected && !isTooLong };
+  const summary = `${lead}. Check \`model\`, \`api\` and \`url\`. A turn shows the endpoint's reason.`;
+  return { ...failure("AGENT_FAILED", `${lead}: ${said}`), summary, isTooLong, isRejected: isRejected && !isTooLong };
 }
 
 /** Returns the endpoint's own error message. */

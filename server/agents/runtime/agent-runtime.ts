@@ -21,6 +21,7 @@ import type {
 } from "../../../generated/gateway/types.ts";
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
 import type { AgentSettings } from "./agent-settings.ts";
+import type { SignInContext } from "./sign-in-context.ts";
 import type { TurnHost } from "./turn-host.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "./turn-outcome.ts";
 
@@ -248,6 +249,12 @@ export interface AgentRuntime {
    * @throws AgentError if it cannot
    */
   check?(context: AgentContext): Promise<void>;
+  /**
+   * Signs the agent in at its provider. Omitted by agents without a sign-in.
+   *
+   * @throws AgentError if the sign-in fails
+   */
+  signIn?(context: SignInContext): Promise<void>;
 }
 
 /** Failure of an agent. Its message may be sent to clients. */

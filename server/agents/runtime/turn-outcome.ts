@@ -10,7 +10,11 @@ export interface TurnFailure {
 export type TurnOutcome =
   | { readonly kind: "complete"; readonly stopReason: "end_turn" | "max_tokens" | "max_turn_requests" | "refusal" }
   | { readonly kind: "cancelled" }
-  | ({ readonly kind: "failed" } & TurnFailure);
+  | ({
+      readonly kind: "failed";
+      /** Whether the next turn needs a new process of the agent, which reads its key again. */
+      readonly needsRestart?: true;
+    } & TurnFailure);
 
 /** The user's answer to a question or a permission request. */
 export interface RequestAnswer {

@@ -1,3 +1,4 @@
+import { untilAborted } from "../../../packages/async/timeout.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import type { DrivenAgent } from "../driven-agent.ts";
 import {
@@ -9,6 +10,7 @@ import {
   type TurnOutput,
 } from "../runtime/agent-runtime.ts";
 import type { AgentSettings } from "../runtime/agent-settings.ts";
+import type { SignInContext } from "../runtime/sign-in-context.ts";
 import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 
 /** A turn controlled by a test. */
@@ -23,6 +25,12 @@ export interface ScriptedTurn {
   steered: Promise<string>;
   /** Resolves when the agent is killed. */
   killed: Promise<void>;
+}
+
+/** Waits for a code, and accepts any. */
+async function signIn({ report, readCodes, signal }: SignInContext): Promise<void> {
+  report({ url: "https://example.com/sign-in", needsCode: true });
+  await untilAborted(new Promise(readCodes), signal);
 }
 
 /** Provides the agent type `scripted`, whose agents are controlled by a test. */
@@ -45,7 +53,7 @@ export class ScriptedAgents {
 
   /** @param credentials names of the credentials that the agents need */
   constructor(credentials: string[] = []) {
-    this.catalogue = new ScriptedCatalogue({ start: (context) => this.#start(context) }, credentials);
+    this.catalogue = new ScriptedCatalogue({ start: (context) => this.#start(context), signIn }, credentials);
   }
 
   /** Delays the start of agents until the returned function is called. */

@@ -7,6 +7,7 @@ interface PlatformJournalData {
   "account.address_released": Readonly<Record<string, never>>;
   "account.recovery_created": Readonly<Record<string, never>>;
   "account.unlinked": Readonly<Record<string, never>>;
+  "agent.sign_in_started": Readonly<Record<string, never>>;
   "cluster.restored": Readonly<Record<string, never>>;
   "flags.changed": { readonly names: readonly string[] };
   "gateway.drain_requested": { readonly name: string };

@@ -1,8 +1,9 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { startModelEndpoint } from "../../agents/model/testing/model-endpoint.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { formOf, skillText, uploadSkill } from "../../features/skills/testing/skill-uploads.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
@@ -37,6 +38,19 @@ test("a test starts the agent, and says what is wrong", async () => {
   expect(await readdir(join(gateway.dataDir, "sessions")).catch(() => [])).toEqual([]);
   const sessions = (await (await gateway.request("GET", "/api/v1/sessions")).json()) as { items: unknown[] };
   expect(sessions.items).toEqual([]);
+});
+
+test.each([
+  [400, "API key not valid. MARK", "does not accept the key"],
+  [404, "Unknown model. MARK", "Check `model`"],
+])("status %i of a model's endpoint is explained without its words", async (status, message, expected) => {
+  const endpoint = await startModelEndpoint("openai", () => ({ status, body: JSON.stringify({ error: { message } }) }));
+  const catalogue = new AgentCatalogue({ model: { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m" } });
+  onTestFinished(async () => void (await Promise.all([catalogue.close(), endpoint.close()])));
+  const checks = new AgentChecks({ catalogue, provisions: new Provisions(), layout: new Layout(await temporaryFolder()), now: Date.now });
+  const check = await checks.check("model", { tenantId: "acme", userId: "ada" });
+  expect(check).toMatchObject({ ready: false, message: expect.stringContaining(expected) });
+  expect(check.message).not.toContain("MARK");
 });
 
 test("an agent that hangs is reported after the timeout", async () => {

@@ -39,7 +39,7 @@ export class AgentChecks {
   }
 
   /**
-   * Starts an agent, as for a new session of the caller, and shuts it down again.
+   * Starts an agent, as for a new session of the caller, tests it, and shuts it down again.
    *
    * @throws GatewayError AGENT_NOT_FOUND
    */
@@ -56,16 +56,20 @@ export class AgentChecks {
     const session = newRecord(randomUUID(), { agentType, name: "", projectId: null, metadata: {}, cwd: null, createdBy: userId }, now());
     const workspace = layout.workspace(session.id);
     let secrets = new SecretValues([]);
+    let reported: Pick<AgentCheck, "account"> = {};
+    const settingsChanged: AgentContext["settingsChanged"] = ({ account }) => {
+      reported = account === undefined ? {} : { account: secrets.removeFrom(account) };
+    };
     try {
       await mkdir(workspace, { recursive: true });
       const provided = await provisions.collect({ tenantId, session, workspace, signal, filesPlaced: async () => undefined });
       secrets = new SecretValues(provided.secrets);
       const { runtime } = catalogue.driven(agentType);
-      const context = contextOf({ sessionId: session.id, provisions: provided, workspace, signal });
+      const context = contextOf({ sessionId: session.id, provisions: provided, workspace, signal, settingsChanged });
       await untilAborted(checkRuntime(runtime, context), signal, () => notReady(timeoutMs));
-      return { ready: true, ...duration() };
+      return { ready: true, ...reported, ...duration() };
     } catch (error) {
-      return { ready: false, ...secrets.removeFrom(failureOf(error, "AGENT_UNAVAILABLE")), ...duration() };
+      return { ready: false, ...secrets.removeFrom(failureOf(error, "AGENT_UNAVAILABLE")), ...reported, ...duration() };
     } finally {
       // Provisions can have written to the folder of the session, too.
       await removeTree(layout.session(session.id));
@@ -73,7 +77,7 @@ export class AgentChecks {
   }
 }
 
-type GivenContext = Pick<AgentContext, "sessionId" | "provisions" | "workspace" | "signal">;
+type GivenContext = Pick<AgentContext, "sessionId" | "provisions" | "workspace" | "signal" | "settingsChanged">;
 
 /** Returns the context of an agent that nobody uses. */
 function contextOf(given: GivenContext): AgentContext {
@@ -82,7 +86,6 @@ function contextOf(given: GivenContext): AgentContext {
     ...given,
     mcpServers: [],
     host: () => null,
-    settingsChanged: ignore,
     commandsChanged: ignore,
     activityStarted: ignore,
     memory: { read: async () => null, write: async () => undefined },

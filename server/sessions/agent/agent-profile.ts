@@ -52,7 +52,7 @@ export class AgentProfile {
   /** Handles the settings reported by the agent. Ignores unchanged ones. */
   settings(reported: AgentSettings): void {
     const { modes, options } = limitEvent({ type: "settings.updated", modes: reported.modes, options: [...reported.options] });
-    const settings = { modes, options };
+    const settings = { ...reported, modes, options };
     const state = this.#options.state();
     if (!areNewSettings(state, settings)) return;
     const before = state.settings;

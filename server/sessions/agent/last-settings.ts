@@ -10,6 +10,10 @@ export type ReadLastEvent = (type: SettingsEventType) => Promise<DurableEventBod
 
 const NONE: AgentSettings = { modes: null, options: [], commands: [] };
 
+function settingsIn({ modes, options, account }: Omit<AgentSettings, "commands">): Omit<AgentSettings, "commands"> {
+  return { modes, options, ...(account === undefined ? {} : { account }) };
+}
+
 /** The settings and commands that the agent of a session reported last, also before the session was loaded. */
 export class LastSettings {
   #current: AgentSettings = NONE;
@@ -51,7 +55,7 @@ export class LastSettings {
 
   /** Applies an event of the log. Ignores those of other types. */
   apply(event: DurableEventBody): void {
-    if (event.type === "settings.updated") this.#current = { ...this.#current, modes: event.modes, options: event.options };
+    if (event.type === "settings.updated") this.#current = { ...settingsIn(event), commands: this.#current.commands };
     else if (event.type === "commands.updated") this.#current = { ...this.#current, commands: event.commands };
     else return;
     this.#isLogged ||= event.type === "settings.updated";

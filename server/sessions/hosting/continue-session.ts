@@ -16,9 +16,10 @@ export function continuedState(
   state: SessionState,
   agent: HostedAgent | null,
   turn: ContinuedTurn | null,
-  { modes, options, commands }: AgentSettings,
+  { commands, ...settings }: AgentSettings,
 ): SessionState {
-  const known = { ...state, settings: modes === null && options.length === 0 ? null : { modes, options }, commands };
+  const isEmpty = settings.modes === null && settings.options.length === 0 && settings.account === undefined;
+  const known = { ...state, settings: isEmpty ? null : settings, commands };
   if (turn === null) return { ...known, isAgentWanted: state.status === "activating" };
   const { usage, requests, guidance: _guidance, answers: _answers, ...progress } = turn;
   return {

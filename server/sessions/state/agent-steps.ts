@@ -79,9 +79,8 @@ export function areNewCommands(state: Pick<SessionState, "commands">, commands: 
 /** Updates the settings of the agent if they have changed, or if a user confirms them. */
 export function updateSettings(builder: StepBuilder, settings: AgentSettings, userId: string | undefined, isConfirmation = false): void {
   if (!acceptsReports(builder.state) || !(isConfirmation || areNewSettings(builder.state, settings))) return;
-  const { modes, options } = settings;
   builder.set({ settings });
-  builder.emit({ type: "settings.updated", modes, options: [...options], ...(userId === undefined ? {} : { userId }) });
+  builder.emit({ type: "settings.updated", ...settings, options: [...settings.options], ...(userId === undefined ? {} : { userId }) });
 }
 
 /** Updates the commands of the agent if they have changed. */

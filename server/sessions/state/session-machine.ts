@@ -253,8 +253,9 @@ function cancel(builder: StepBuilder, turnId: string, userId: string, timeoutMs:
 function finish(builder: StepBuilder, outcome: TurnOutcome): void {
   dismissRequests(builder, SYSTEM_USER);
   builder.end(outcome);
-  if (builder.state.closing === null) builder.move("ready");
-  else shutDownAgent(builder, builder.state.closing);
+  if (builder.state.closing !== null) shutDownAgent(builder, builder.state.closing);
+  else if (outcome.kind === "failed" && outcome.needsRestart) shutDownAgent(builder, outcome.code);
+  else builder.move("ready");
 }
 
 function shutDownAgent(builder: StepBuilder, reason: string): void {

@@ -1,14 +1,17 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Agent, AgentCheck, AgentPricing } from "#sdk";
+import { accountText } from "../../../shared/account-text.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { useIsOperator } from "../gateway/use-may-see.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { agentsText as text } from "../texts/agents.ts";
 import { text as general } from "../texts/en.ts";
 import { containsWords } from "../texts/search.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { useAgents } from "../ui/use-lists.ts";
+import { SignInDialog } from "./sign-in-dialog.tsx";
 
 /** The agent catalogue: what each agent is, what it lacks, and a button that tests it. */
 export function AgentsPage(): JSX.Element {
@@ -20,6 +23,7 @@ export function AgentsPage(): JSX.Element {
 }
 
 function Agents(): JSX.Element {
+  const isOperator = useIsOperator();
   return (
     <ListSection
       title={general.agents}
@@ -28,16 +32,21 @@ function Agents(): JSX.Element {
       searchLabel={text.find}
       matches={({ agentType, title, description }, search) => containsWords(`${agentType} ${title} ${description}`, search)}
     >
-      {(agent) => <AgentRow key={agent.agentType} agent={agent} />}
+      {(agent) => <AgentRow key={agent.agentType} agent={agent} maySignIn={isOperator && agent.kind === "acp"} />}
     </ListSection>
   );
 }
 
-type Test = "running" | Pick<AgentCheck, "ready" | "message">;
+type Test = "running" | Pick<AgentCheck, "ready" | "message" | "account">;
 
-function AgentRow({ agent }: { agent: Agent }): JSX.Element {
+function AgentRow({ agent, maySignIn }: { agent: Agent; maySignIn: boolean }): JSX.Element {
   const { agentType, title, description, problem } = agent;
   const [test, setTest] = useState<Test | null>(null);
+  const [isSigningIn, setSigningIn] = useState(false);
+  const closeSignIn = () => {
+    setSigningIn(false);
+    setTest(null);
+  };
   const run = async () => {
     setTest("running");
     try {
@@ -58,8 +67,15 @@ function AgentRow({ agent }: { agent: Agent }): JSX.Element {
           {test !== null && test !== "running" && (
             <p class={test.ready ? "good" : "bad"}>{test.ready ? text.works : (test.message ?? text.fails)}</p>
           )}
+          {test !== null && test !== "running" && test.account?.signedIn === true && <p class="soft">{accountText(test.account)}</p>}
         </div>
       </div>
+      {maySignIn && (
+        <button type="button" class="button" aria-label={text.signInAgent(title)} onClick={() => setSigningIn(true)}>
+          {text.signIn}
+        </button>
+      )}
+      {isSigningIn && <SignInDialog agent={agent} onClose={closeSignIn} />}
       {may("session:create") && (
         <button type="button" class="button" disabled={test === "running"} aria-label={text.testAgent(title)} onClick={() => void run()}>
           {text.test}

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { SessionOption } from "#sdk";
 import type { AgentSettings } from "#sdk/view";
+import { accountText } from "../../../shared/account-text.ts";
 import { client } from "../gateway/client.ts";
 import { text } from "../texts/en.ts";
 import { Menu } from "../ui/menu.tsx";
@@ -10,7 +11,8 @@ import { Menu } from "../ui/menu.tsx";
 export function AgentControls({ sessionId, settings }: { sessionId: string; settings: AgentSettings }): JSX.Element {
   const [isChanging, setChanging] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
-  const { modes, options } = settings;
+  const { modes, options, account } = settings;
+  const hasMenu = options.length > 0 || account !== undefined;
   const change = async (request: Promise<unknown>) => {
     setChanging(true);
     setProblem(null);
@@ -37,8 +39,8 @@ export function AgentControls({ sessionId, settings }: { sessionId: string; sett
   return (
     <>
       {mode}
-      {(options.length > 0 || hasModes) && (
-        <Menu label={text.agentOptions} icon="options" class={options.length === 0 ? "phone-only" : ""} isForm>
+      {(hasMenu || hasModes) && (
+        <Menu label={text.agentOptions} icon="options" class={hasMenu ? "" : "phone-only"} isForm>
           {hasModes && (
             <div class="option phone-only">
               {text.mode}
@@ -53,8 +55,10 @@ export function AgentControls({ sessionId, settings }: { sessionId: string; sett
               onChange={(value) => void change(client.setOption({ sessionId, optionId: option.optionId, value }))}
             />
           ))}
+          {account !== undefined && <div class="option soft">{accountText(account)}</div>}
         </Menu>
       )}
+      {account?.signedIn === false && <span class="bad cut">{accountText(account)}</span>}
       {problem !== null && (
         <span class="bad cut" role="alert" title={problem}>
           {problem}

@@ -14,7 +14,7 @@ export function useMaySee(): (page: Page) => boolean {
 }
 
 /** Returns whether the person is an operator of the gateway; false until it is known. */
-function useIsOperator(): boolean {
+export function useIsOperator(): boolean {
   const userId = may("session:read") ? identity.value?.userId : undefined;
   useEffect(() => {
     if (userId === undefined || known.value?.userId === userId) return;

@@ -10,6 +10,9 @@ import type {
   AgentPage,
   AgentSettings,
   AgentSettingsPatch,
+  AgentSignIn,
+  AgentSignInCode,
+  AgentSignInRequest,
   AgentType,
   AnswerReceipt,
   ApiKey,
@@ -215,6 +218,7 @@ import type {
   UsageItem,
   UsagePage,
   UserId,
+  Uuid,
   Webhook,
   WebhookDelivery,
   WebhookDeliveryId,
@@ -671,6 +675,23 @@ export interface AgentsListParams {
 
 export interface AgentsCheckParams {
   readonly agentType: AgentType;
+}
+
+export interface AgentSignInsStartParams {
+  readonly body: AgentSignInRequest;
+}
+
+export interface AgentSignInsReadParams {
+  readonly signInId: Uuid;
+}
+
+export interface AgentSignInsSendCodeParams {
+  readonly signInId: Uuid;
+  readonly body: AgentSignInCode;
+}
+
+export interface AgentSignInsCancelParams {
+  readonly signInId: Uuid;
 }
 
 export type MeReadParams = Record<never, never>;
@@ -2364,13 +2385,58 @@ export class AgentsRest {
   }
 
   /**
-   * Tests whether an agent can be used. Starts its program, or sends a short request to its model, with the credentials of the tenant.
-   * Takes up to 25 seconds.
+   * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the tenant. The
+   * provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
    *
    * Requires `session:create`. `POST /api/v1/agents/{agentType}/check`.
    */
   check(input: AgentsCheckParams, options?: RequestOptions): Promise<Answer<AgentCheck>> {
     return this.#rest.request<AgentCheck>({"method":"POST","path":"/api/v1/agents/{agentType}/check","body":"json"}, input, options);
+  }
+}
+
+export class AgentSignInsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+   * `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
+   *
+   * `POST /api/v1/agent-sign-ins`.
+   */
+  start(input: AgentSignInsStartParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
+    return this.#rest.request<AgentSignIn>({"method":"POST","path":"/api/v1/agent-sign-ins","body":"json","statuses":[202]}, input, options);
+  }
+
+  /**
+   * Returns a sign-in. Fails with `NOT_FOUND` once its gateway has ended, and some minutes after `expiresAt`.
+   *
+   * `GET /api/v1/agent-sign-ins/{signInId}`.
+   */
+  read(input: AgentSignInsReadParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
+    return this.#rest.request<AgentSignIn>({"method":"GET","path":"/api/v1/agent-sign-ins/{signInId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Passes a code to the agent. Fails with `CONFLICT` unless `needsCode` is true.
+   *
+   * `POST /api/v1/agent-sign-ins/{signInId}/code`.
+   */
+  sendCode(input: AgentSignInsSendCodeParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
+    return this.#rest.request<AgentSignIn>({"method":"POST","path":"/api/v1/agent-sign-ins/{signInId}/code","body":"json"}, input, options);
+  }
+
+  /**
+   * Cancels a sign-in, and ends the agent's program. A sign-in that has ended stays unchanged.
+   *
+   * `POST /api/v1/agent-sign-ins/{signInId}/cancel`.
+   */
+  cancel(input: AgentSignInsCancelParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
+    return this.#rest.request<AgentSignIn>({"method":"POST","path":"/api/v1/agent-sign-ins/{signInId}/cancel","body":"json"}, input, options);
   }
 }
 
@@ -4016,6 +4082,7 @@ export class RestResources {
   readonly fileLinks: FileLinksRest;
   readonly uploads: UploadsRest;
   readonly agents: AgentsRest;
+  readonly agentSignIns: AgentSignInsRest;
   readonly me: MeRest;
   readonly notifications: NotificationsRest;
   readonly inbox: InboxRest;
@@ -4057,6 +4124,7 @@ export class RestResources {
     this.fileLinks = new FileLinksRest(rest);
     this.uploads = new UploadsRest(rest);
     this.agents = new AgentsRest(rest);
+    this.agentSignIns = new AgentSignInsRest(rest);
     this.me = new MeRest(rest);
     this.notifications = new NotificationsRest(rest);
     this.inbox = new InboxRest(rest);

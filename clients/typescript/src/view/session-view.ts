@@ -85,7 +85,7 @@ export interface SessionView {
 }
 
 /** Modes and options of an agent, and the user who changed them last, if a user did. */
-export type AgentSettings = Pick<SettingsUpdated, "modes" | "options" | "userId">;
+export type AgentSettings = Pick<SettingsUpdated, "modes" | "options" | "account" | "userId">;
 
 /** A turn: one prompt, and everything that the agent did until it ended. */
 export interface TurnView {

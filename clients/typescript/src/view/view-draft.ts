@@ -92,8 +92,10 @@ export class ViewDraft {
         this.#set({ commands: event.commands });
         return;
       case "settings.updated": {
-        const { modes, options, userId } = event;
-        this.#set({ settings: { modes, options, ...(userId === undefined ? {} : { userId }) } });
+        const { modes, options, account, userId } = event;
+        this.#set({
+          settings: { modes, options, ...(account === undefined ? {} : { account }), ...(userId === undefined ? {} : { userId }) },
+        });
         return;
       }
       case "plan.updated":
@@ -225,10 +227,10 @@ export class ViewDraft {
 /** Returns the parts of a view that only a snapshot repeats, if the agent reported them earlier. */
 function reportedBy({ queuedTurns, settings }: StateSnapshot): Partial<SessionView> {
   // Gateways of earlier versions do not send them.
-  const { modes, options, commands } = settings ?? { modes: null, options: [], commands: [] };
+  const { commands, ...reported }: StateSnapshot["settings"] = settings ?? { modes: null, options: [], commands: [] };
   return {
     queue: queuedTurns ?? [],
-    ...(modes === null && options.length === 0 ? {} : { settings: { modes, options } }),
+    ...(reported.modes === null && reported.options.length === 0 && reported.account === undefined ? {} : { settings: reported }),
     ...(commands.length === 0 ? {} : { commands }),
   };
 }

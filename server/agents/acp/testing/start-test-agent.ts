@@ -25,6 +25,12 @@ export function testAgentEntry(args: readonly string[] = [], fields: Partial<Acp
   return { runtime: "acp", command: process.execPath, args: [program, ...args], ...fields };
 }
 
+/** Returns a catalogue entry for an agent that needs a sign-in, and is signed out. */
+export async function signInAgentEntry(): Promise<AcpAgent> {
+  const program = fileURLToPath(new URL("./sign-in-agent.ts", import.meta.url));
+  return { runtime: "acp", command: process.execPath, args: [program], env: { SIGN_IN_FILE: join(await temporaryFolder(), "signed-in") } };
+}
+
 /** Creates the context of an agent, with its own workspace. */
 export async function testContext(fields: Partial<AgentContext> = {}): Promise<{ context: AgentContext; notes: Note[] }> {
   const workspace = fields.workspace ?? join(await realpath(await temporaryFolder()), "workspace");

@@ -146,6 +146,9 @@ CLONE_BYTES: Final = 2147483648
 AGENT_START_TIMEOUT: Final = 120000
 """Time within which an agent must start. The agent catalogue can override it with `startMs`. In ms."""
 
+AGENT_SIGN_IN_TIMEOUT: Final = 600000
+"""Time within which the sign-in of an agent must be completed. In ms."""
+
 RETOLD_BYTES: Final = 262144
 """Maximum amount of earlier conversation that is added to the first prompt of an agent that does not know the session. The
 newest messages are included first, and only whole ones, unless the newest message alone exceeds the limit. In bytes.

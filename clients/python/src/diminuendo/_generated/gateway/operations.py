@@ -34,6 +34,7 @@ from .types import (
     AgentCheck,
     AgentPage,
     AgentSettings,
+    AgentSignIn,
     AgentType,
     AnswerReceipt,
     ApiKey,
@@ -245,6 +246,7 @@ from .types import (
     UsageItem,
     UsagePage,
     UserId,
+    Uuid,
     Webhook,
     WebhookDelivery,
     WebhookDeliveryId,
@@ -2380,8 +2382,8 @@ class AgentsOperations:
         *,
         agent_type: AgentType,
     ) -> AgentCheck:
-        """Tests whether an agent can be used. Starts its program, or sends a short request to its model, with the credentials of the tenant.
-        Takes up to 25 seconds.
+        """Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the tenant. The
+        provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
 
         `POST /api/v1/agents/{agentType}/check`. Requires `session:create`.
         """
@@ -2394,6 +2396,111 @@ class AgentsOperations:
         )
         answer = await self._requester.request(request)
         body: AgentCheck = answer.body
+        return body
+
+
+class AgentSignInsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def start(
+        self,
+        *,
+        agent_type: AgentType,
+        method_id: Optional[str] = None,
+    ) -> AgentSignIn:
+        """Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+        `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
+
+        `POST /api/v1/agent-sign-ins`.
+
+        Arguments:
+
+        - method_id: One of the agent's methods; with another one the sign-in fails. Defaults to the first.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/agent-sign-ins",
+            statuses=[202],
+            body=gathered(
+                {
+                    "agentType": agent_type,
+                },
+                {
+                    "methodId": method_id,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    async def read(
+        self,
+        *,
+        sign_in_id: Uuid,
+    ) -> AgentSignIn:
+        """Returns a sign-in. Fails with `NOT_FOUND` once its gateway has ended, and some minutes after `expiresAt`.
+
+        `GET /api/v1/agent-sign-ins/{signInId}`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-sign-ins/{signInId}",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    async def send_code(
+        self,
+        *,
+        sign_in_id: Uuid,
+        code: str,
+    ) -> AgentSignIn:
+        """Passes a code to the agent. Fails with `CONFLICT` unless `needsCode` is true.
+
+        `POST /api/v1/agent-sign-ins/{signInId}/code`.
+
+        Arguments:
+
+        - code: The code that the linked page shows.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/agent-sign-ins/{signInId}/code",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+            body={
+                "code": code,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    async def cancel(
+        self,
+        *,
+        sign_in_id: Uuid,
+    ) -> AgentSignIn:
+        """Cancels a sign-in, and ends the agent's program. A sign-in that has ended stays unchanged.
+
+        `POST /api/v1/agent-sign-ins/{signInId}/cancel`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/agent-sign-ins/{signInId}/cancel",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: AgentSignIn = answer.body
         return body
 
 
@@ -8257,6 +8364,7 @@ class GatewayOperations:
         self.file_links = FileLinksOperations(requester)
         self.uploads = UploadsOperations(requester)
         self.agents = AgentsOperations(requester)
+        self.agent_sign_ins = AgentSignInsOperations(requester)
         self.me = MeOperations(requester)
         self.notifications = NotificationsOperations(requester)
         self.inbox = InboxOperations(requester)

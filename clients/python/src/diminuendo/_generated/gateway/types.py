@@ -655,6 +655,19 @@ class Agent(TypedDict):
     """Requirement that the agent lacks, for example a key. Absent if nothing is known to be missing."""
 
 
+class AgentAccount(TypedDict):
+    """Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in."""
+
+    signedIn: bool
+    """False if the agent has neither a key nor a sign-in."""
+    method: NotRequired[str]
+    """The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`."""
+    email: NotRequired[str]
+    """Email address of the account."""
+    organization: NotRequired[str]
+    """Organization of the account."""
+
+
 class AgentCheck(TypedDict):
     """Result of testing an agent."""
 
@@ -663,7 +676,11 @@ class AgentCheck(TypedDict):
     code: NotRequired[ErrorCode]
     """Error code of the failure. Absent if the agent answered."""
     message: NotRequired[str]
-    """Cause of the failure, and what to do. Never quotes the answer of a model's endpoint. Absent if the agent answered."""
+    """Cause of the failure, and what to do. Absent if the agent answered. May quote an agent's program, without secrets. For a language
+    model it never quotes the answer of the endpoint.
+    """
+    account: NotRequired[AgentAccount]
+    """Sign-in state. Absent if the agent reports none."""
     durationMs: Count
     """Duration of the test in milliseconds."""
 
@@ -771,6 +788,8 @@ class AgentSettings(TypedDict):
     """All options with their current values."""
     commands: list[AgentCommand]
     """All commands that the agent understands."""
+    account: NotRequired[AgentAccount]
+    """Sign-in state. Absent if the agent reports none."""
 
 
 OptionValue: TypeAlias = str
@@ -784,6 +803,55 @@ class AgentSettingsPatch(TypedDict):
     """ID of the new mode."""
     options: NotRequired[dict[str, Union[OptionValue, bool]]]
     """New values of options, by option ID."""
+
+
+Uuid: TypeAlias = str
+"""UUID in its text form with hyphens."""
+
+
+class AgentSignInMethod(TypedDict):
+    """A method by which an agent's program signs in."""
+
+    methodId: str
+    """The agent's ID of the method."""
+    name: str
+    """Display name."""
+
+
+class AgentSignIn(TypedDict):
+    """A sign-in of an agent's program at its provider."""
+
+    id: Uuid
+    agentType: AgentType
+    status: Literal["starting", "waiting", "complete", "failed", "cancelled"]
+    """Progress of the sign-in: `starting` until the agent has a link, `waiting` until a person has used it. The other states are final."""
+    methods: list[AgentSignInMethod]
+    """Methods that the agent offers. Empty until it has started."""
+    methodId: NotRequired[str]
+    """The method in use. Absent until the agent has started, unless the request has named one."""
+    url: NotRequired[str]
+    """Link that a person has to open, with the scheme `https` or `http`. Present only while the status is `waiting`."""
+    message: NotRequired[str]
+    """The agent's instructions while the status is `waiting`, for example with a device code. If it is `failed`, the cause."""
+    needsCode: bool
+    """True while the agent waits for a code that the linked page shows."""
+    expiresAt: Instant
+    """Time at which the sign-in fails unless it has ended."""
+
+
+class AgentSignInCode(TypedDict):
+    """A code that completes a sign-in."""
+
+    code: str
+    """The code that the linked page shows."""
+
+
+class AgentSignInRequest(TypedDict):
+    """Request to sign an agent in."""
+
+    agentType: AgentType
+    methodId: NotRequired[str]
+    """One of the agent's methods; with another one the sign-in fails. Defaults to the first."""
 
 
 class AgentStarting(TypedDict):
@@ -1060,9 +1128,6 @@ Attachment: TypeAlias = Union[
     FileAttachment,
 ]
 """A file sent with a prompt."""
-
-Uuid: TypeAlias = str
-"""UUID in its text form with hyphens."""
 
 EntrySequence: TypeAlias = int
 """Position of an entry in its tenant's journal. Starts at 1, increases by exactly 1 and is never reused."""
@@ -2556,7 +2621,7 @@ class PlanUpdated(TypedDict):
 
 
 class SettingsUpdated(TypedDict):
-    """The agent's modes or options changed. Always carries all of them. `set_mode` and `set_option` change them."""
+    """The agent's modes, options or sign-in state changed. Always carries all of them. `set_mode` and `set_option` change them."""
 
     type: Literal["settings.updated"]
     sessionId: SessionId
@@ -2567,6 +2632,8 @@ class SettingsUpdated(TypedDict):
     """Available modes and the current one; null if the agent has no modes."""
     options: list[SessionOption]
     """All options with their current values."""
+    account: NotRequired[AgentAccount]
+    """Sign-in state. Absent if the agent reports none."""
     userId: NotRequired[UserId]
     """User who made the change. Absent if the agent made it."""
 

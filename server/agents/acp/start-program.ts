@@ -1,0 +1,31 @@
+import { resolve } from "node:path";
+import type { AcpAgent } from "../../../generated/gateway/types.ts";
+import type { Environment } from "../process/process-environment.ts";
+import { ProcessGroup } from "../process/process-group.ts";
+import { AgentError } from "../runtime/agent-runtime.ts";
+import { explain } from "./agent-failure.ts";
+
+/** Explanations for system errors when starting a program. */
+const REASONS: Readonly<Record<string, string>> = {
+  ENOENT: "it was not found",
+  EACCES: "it is not executable",
+  ENOEXEC: "it is not a program for this system",
+};
+
+/**
+ * Starts the program of an entry in the catalogue.
+ *
+ * @throws AgentError if it cannot be started
+ */
+export async function startProgram({ command, args = [] }: AcpAgent, cwd: string, env: Environment): Promise<ProcessGroup> {
+  // Resolve a relative path against the gateway's working directory, never against the workspace, which users can write to.
+  const program = command.includes("/") ? resolve(command) : command;
+  try {
+    return await ProcessGroup.start({ command: program, args, cwd, env, shell: false });
+  } catch (error) {
+    const { code = "unknown error" } = error as NodeJS.ErrnoException;
+    const advice = code === "ENOENT" && /\s/.test(command) ? " Set arguments in args, not in command." : "";
+    const message = explain(command, `could not be started: ${REASONS[code] ?? "system error"} (${code}).${advice}`);
+    throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
+  }
+}

@@ -1,0 +1,55 @@
+import { existsSync, writeFileSync } from "node:fs";
+import { createInterface } from "node:readline";
+
+/*
+ * Agent for tests of sign-ins, with a method for each kind that real agents have. It is signed in once the file in SIGN_IN_FILE exists.
+ * It does not use the SDK, because it mixes text with its messages.
+ */
+
+const FILE = process.env["SIGN_IN_FILE"] ?? "";
+const LINK = "https://provider.example/authorize?state=1";
+const METHODS = [
+  { id: "terminal", name: "Subscription", type: "terminal", args: ["--login"] },
+  { id: "device", name: "Device code" },
+  { id: "printed", name: "Printed link" },
+];
+
+const isLogin = process.argv.includes("--login");
+const wasSignedIn = existsSync(FILE);
+const send = (message: object) => process.stdout.write(`${JSON.stringify({ jsonrpc: "2.0", ...message })}\n`);
+const askForCode = () => process.stdout.write(`\x1b[2JVisit: ${LINK}\nPaste code here > `);
+let authenticateId: unknown;
+
+function takeCode(code: string): void {
+  if (code !== "right-code") {
+    process.stderr.write(`Invalid code ${code}.\n`);
+    return;
+  }
+  writeFileSync(FILE, "");
+  if (isLogin) process.exit(0);
+  send({ id: authenticateId, result: {} });
+}
+
+function take({ id, method, params }: { id: unknown; method?: string; params?: { methodId?: string } }): void {
+  if (method === "initialize") {
+    send({ id, result: { protocolVersion: 1, authMethods: METHODS } });
+    const authStatus = wasSignedIn ? { kind: "account", label: "Pro", account: { email: "ada@example.com" } } : { kind: "none" };
+    send({ method: "_auth/status_update", params: { authStatus } });
+  } else if (method === "session/new") {
+    send({ id, result: { sessionId: "one" } });
+  } else if (method === "session/prompt") {
+    send(wasSignedIn ? { id, result: { stopReason: "end_turn" } } : { id, error: { code: -32000, message: "Authentication required" } });
+  } else if (method === "authenticate" && params?.methodId === "device") {
+    const elicitation = { mode: "url", requestId: id, elicitationId: "one", url: LINK, message: "Enter this code: ABCD-1234" };
+    send({ id: "link", method: "elicitation/create", params: elicitation });
+  } else if (method === "authenticate") {
+    authenticateId = id;
+    askForCode();
+  }
+}
+
+if (isLogin) askForCode();
+for await (const line of createInterface({ input: process.stdin })) {
+  if (line.startsWith("{")) take(JSON.parse(line));
+  else takeCode(line);
+}

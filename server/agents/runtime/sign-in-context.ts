@@ -1,0 +1,28 @@
+import type { AgentSignIn } from "../../../generated/gateway/types.ts";
+import { AgentError, type AgentRuntime } from "./agent-runtime.ts";
+
+/** The fields of a sign-in that have changed. */
+export type SignInProgress = Partial<Pick<AgentSignIn, "methods" | "methodId" | "url" | "message" | "needsCode">>;
+
+/** Environment of an agent's sign-in. */
+export interface SignInContext {
+  /** The requested method; undefined for the default. */
+  readonly methodId: string | undefined;
+  /** An empty working directory. */
+  readonly workspace: string;
+  /** Aborted if the sign-in is cancelled or times out. */
+  readonly signal: AbortSignal;
+  readonly report: (progress: SignInProgress) => void;
+  /** Sets the function that receives the codes which the person enters. */
+  readonly readCodes: (listener: (code: string) => void) => void;
+}
+
+/**
+ * Signs the agent of a runtime in.
+ *
+ * @throws AgentError if it has no sign-in, or the sign-in fails
+ */
+export async function signInRuntime(runtime: AgentRuntime, context: SignInContext): Promise<void> {
+  if (runtime.signIn !== undefined) return runtime.signIn(context);
+  throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent has no sign-in. Only agent programs have one." });
+}

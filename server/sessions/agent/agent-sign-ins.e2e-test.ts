@@ -1,0 +1,72 @@
+import { readdir } from "node:fs/promises";
+import { expect, onTestFinished, test } from "vitest";
+import { signInAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { Layout } from "../../core/storage/layout.ts";
+import { ALONE } from "../../core/util/gateways.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { AgentChecks } from "./agent-checks.ts";
+import { AgentSignIns, type AgentSignInsOptions } from "./agent-sign-ins.ts";
+import { Provisions } from "./provisions.ts";
+
+const URL = "https://provider.example/authorize?state=1";
+
+async function open(given: Partial<AgentSignInsOptions> = {}) {
+  const folder = await temporaryFolder();
+  const options = { catalogue: new AgentCatalogue({ agent: await signInAgentEntry() }), layout: new Layout(folder), now: Date.now };
+  const signIns = new AgentSignIns({ ...options, gateways: ALONE, ...given });
+  onTestFinished(() => void signIns.close());
+  const start = async (methodId: string, agentType = "agent") => {
+    const { id: signInId } = await signIns.start({ agentType, methodId }, async () => undefined);
+    const reaches = (state: object) =>
+      expect.poll(() => signIns.handle({ signInId, action: "read" }), { timeout: 30_000 }).toMatchObject(state);
+    return { signInId, reaches, enter: (code: string) => signIns.handle({ signInId, action: "code", code }) };
+  };
+  const check = () => new AgentChecks({ ...options, provisions: new Provisions() }).check("agent", { tenantId: "acme", userId: "ada" });
+  return { signIns, start, check, folder };
+}
+
+test.each(["terminal", "printed"])("an agent is ready after a sign-in by the method %s, and not before", async (methodId) => {
+  const { start, check } = await open();
+  expect(await check()).toMatchObject({
+    ready: false,
+    account: { signedIn: false },
+    message: expect.stringMatching(/has no key and is not signed in.*agents sign-in/),
+  });
+  const { reaches, enter } = await start(methodId);
+  await reaches({ status: "waiting", url: URL, needsCode: true });
+  await enter("wrong-code");
+  await reaches({ status: "waiting", message: expect.stringContaining("Invalid code [redacted].") });
+  await enter("right-code");
+  await reaches({ status: "complete", needsCode: false });
+  expect(await check()).toMatchObject({ ready: true, account: { signedIn: true, method: "Pro", email: "ada@example.com" } });
+});
+
+test("another gateway shows a device code, until the sign-in is cancelled there", async () => {
+  const served = new Map<string, (call: never, closed: AbortSignal) => unknown>();
+  const { start, folder } = await open({ gateways: { ...ALONE, serve: (name, answer) => void served.set(name, answer) } });
+  const call = async (_peer: unknown, name: string, request: unknown) => served.get(name)?.(request as never, AbortSignal.any([])) as never;
+  const others = [{ id: "first", address: "" }];
+  const other = await open({ gateways: { ...ALONE, others, call } });
+  const { signInId, reaches, enter } = await start("device");
+  await reaches({ status: "waiting" });
+  expect(await other.signIns.handle({ signInId, action: "read" })).toMatchObject({ url: URL, message: "Enter this code: ABCD-1234" });
+  await expect(enter("code")).rejects.toMatchObject({ code: "CONFLICT" });
+  const cancelled = await other.signIns.handle({ signInId, action: "cancel" });
+  expect(cancelled.status).toBe("cancelled");
+  expect(JSON.stringify(cancelled)).not.toMatch(/ABCD|https/);
+  expect(await readdir(`${folder}/sessions`)).toEqual([]);
+});
+
+test("a sign-in times out", async () => {
+  const { start } = await open({ timeoutMs: 200 });
+  await (await start("device")).reaches({ status: "failed", message: expect.stringContaining("within 0.2 s") });
+});
+
+test("a new sign-in cancels the earlier one, and fails without a matching method", async () => {
+  const { start } = await open();
+  const earlier = await start("device");
+  await (await start("password")).reaches({ status: "failed", message: expect.stringContaining("It offers terminal, device, printed.") });
+  await earlier.reaches({ status: "cancelled" });
+  await (await start("device", "echo")).reaches({ status: "failed", message: expect.stringContaining("has no sign-in") });
+});

@@ -1,0 +1,10 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/** Sign-ins of agent programs. */
+@requirements("rest-v2")
+enum AgentSignInRules {
+  /** Only operators can start, read, answer and cancel the sign-in of an agent. */
+  `REST-AGENT-SIGN-IN-1`,
+}

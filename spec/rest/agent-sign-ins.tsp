@@ -1,0 +1,98 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+namespace Diminuendo;
+
+/** A method by which an agent's program signs in. */
+model AgentSignInMethod {
+  /** The agent's ID of the method. */
+  methodId: string;
+
+  /** Display name. */
+  name: string;
+}
+
+/** A sign-in of an agent's program at its provider. */
+model AgentSignIn {
+  id: Uuid;
+  agentType: AgentType;
+
+  /** Progress of the sign-in: `starting` until the agent has a link, `waiting` until a person has used it. The other states are final. */
+  status: "starting" | "waiting" | "complete" | "failed" | "cancelled";
+
+  /** Methods that the agent offers. Empty until it has started. */
+  methods: AgentSignInMethod[];
+
+  /** The method in use. Absent until the agent has started, unless the request has named one. */
+  methodId?: string;
+
+  /** Link that a person has to open, with the scheme `https` or `http`. Present only while the status is `waiting`. */
+  url?: string;
+
+  /** The agent's instructions while the status is `waiting`, for example with a device code. If it is `failed`, the cause. */
+  message?: string;
+
+  /** True while the agent waits for a code that the linked page shows. */
+  needsCode: boolean;
+
+  /** Time at which the sign-in fails unless it has ended. */
+  expiresAt: Instant;
+}
+
+/** Request to sign an agent in. */
+model AgentSignInRequest {
+  agentType: AgentType;
+
+  /** One of the agent's methods; with another one the sign-in fails. Defaults to the first. */
+  @minLength(1)
+  @maxLength(256)
+  methodId?: string;
+}
+
+/** A code that completes a sign-in. */
+model AgentSignInCode {
+  /** The code that the linked page shows. */
+  @minLength(1)
+  @maxLength(4096)
+  @pattern("^[!-~]+$")
+  code: string;
+}
+
+/** Sign-ins of agent programs. An agent stores its sign-in in its home folder, which all tenants share, so only operators may sign it in. */
+@route("/api/v1/agent-sign-ins")
+@tag("Agents")
+interface AgentSignIns {
+  /**
+   * Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+   * `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
+   */
+  @post
+  @forOperators
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND)
+  start(@body body: AgentSignInRequest): {
+    @statusCode _: 202;
+    @body body: AgentSignIn;
+  } | Problem;
+
+  /** Returns a sign-in. Fails with `NOT_FOUND` once its gateway has ended, and some minutes after `expiresAt`. */
+  @get
+  @route("/{signInId}")
+  @forOperators
+  @raises(ErrorCode.NOT_FOUND)
+  read(@path signInId: Uuid): AgentSignIn | Problem;
+
+  /** Passes a code to the agent. Fails with `CONFLICT` unless `needsCode` is true. */
+  @post
+  @route("/{signInId}/code")
+  @forOperators
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  sendCode(@path signInId: Uuid, @body body: AgentSignInCode): AgentSignIn | Problem;
+
+  /** Cancels a sign-in, and ends the agent's program. A sign-in that has ended stays unchanged. */
+  @post
+  @route("/{signInId}/cancel")
+  @forOperators
+  @raises(ErrorCode.NOT_FOUND)
+  cancel(@path signInId: Uuid): AgentSignIn | Problem;
+}
