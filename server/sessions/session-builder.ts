@@ -15,6 +15,7 @@ import type { AgentEnvironment } from "./agent/agent-driver.ts";
 import { readChosenSettings, type Setting } from "./agent/chosen-settings.ts";
 import type { SettingsEventType } from "./agent/last-settings.ts";
 import type { Provisions } from "./agent/provisions.ts";
+import { transcriptFiles } from "./agent/transcript-files.ts";
 import type { AttachmentStore } from "./attached-media.ts";
 import { EarlierConversation } from "./history/earlier-conversation.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
@@ -159,6 +160,7 @@ export class SessionBuilder {
       workspace,
       signal,
       memory: { read: () => readFile(memory, "utf8").catch(nullIfMissing), write: (text) => replaceFile(memory, text) },
+      transcripts: transcriptFiles(layout, sessionId),
       conversation: new EarlierConversation(storage, sessionId),
       keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, warningsTo(logger)),
       warn: warningsTo(logger),

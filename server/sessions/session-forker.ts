@@ -10,6 +10,7 @@ import { copyBaseline, executableMode } from "../files/workspace/copy-baseline.t
 import { keptFileHashes, relinkKeptFiles } from "../files/workspace/kept-files.ts";
 import { copyToWorkspace } from "../files/workspace/workspace.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
+import { copyTranscripts } from "./agent/transcript-files.ts";
 import { creationEntry } from "./audited-session.ts";
 import type { HistoryService } from "./history/history-service.ts";
 import type { SessionLog } from "./log/session-log.ts";
@@ -76,6 +77,7 @@ export class SessionForker {
     const { status, inputTokens, outputTokens, cost } = copied.totals;
     Object.assign(record, { status, inputTokens, outputTokens, cost, lastSeq: log.lastSeq });
     await this.#copyFiles(source.record.id, record.id, copied);
+    await copyTranscripts(this.#options.storage.layout, source.record.id, record.id, copied.turnIds);
     // Files that were removed meanwhile have been skipped.
     if (source.deletion !== null) throw sessionNotFound(source.record.id);
     await this.#options.storage.applyWal({ sessionId: record.id });
@@ -105,12 +107,14 @@ class ForkedLog {
   readonly files: (FileChanged | FileRestored)[] = [];
   /** Hashes of the files that events link to. */
   readonly kept = new Set<string>();
+  readonly turnIds: string[] = [];
   openTurn: ReadTurn | null = null;
 
   add(json: string): void {
     const event = JSON.parse(json) as DurableEvent;
     if (isCounted(event.type)) this.totals = addEvent(this.totals, event as CountedEvent);
     this.openTurn = trackTurn(this.openTurn, event);
+    if (event.type === "turn_started") this.turnIds.push(event.turnId);
     if (event.type === "file_changed" || event.type === "file_restored") this.files.push(event);
   }
 }

@@ -9,7 +9,9 @@ const State = z.object({
   /** Summary of the conversation up to an event of the session. */
   summary: z.object({ text: z.string(), seq: z.int().min(0) }).optional(),
   /** Content that a model has rejected. Each kind is omitted from the turns that began before the event with this `seq`. */
-  rejected: z.object({ model: z.string(), images: z.int(), unansweredImages: z.int(), unanswered: z.int() }).optional(),
+  rejected: z
+    .object({ model: z.string(), images: z.int(), unansweredImages: z.int(), unanswered: z.int(), reasoning: z.int().optional() })
+    .optional(),
 });
 
 type StateFields = z.output<typeof State>;

@@ -53,7 +53,7 @@ test("a coding task reads, writes, runs a command after permission, and is remem
   const { messages } = endpoint.requests[3]?.body ?? {};
   expect(messages.map(({ role }: { role: string }) => role)).toEqual([
     "system",
-    ...["user", "assistant", "tool", "assistant", "tool", "assistant", "tool", "assistant", "user"],
+    ...["user", "assistant", "tool", "assistant", "tool", "tool", "assistant", "user"],
   ]);
 });
 

@@ -17,7 +17,9 @@ function contentUnits(content: ModelMessage["content"]): number {
   if (typeof content === "string") return content.length;
   return content.reduce((units, part) => {
     if (part.type === "text") return units + part.text.length;
-    return units + (part.type === "file" ? IMAGE_UNITS : JSON.stringify(part).length);
+    // A signature holds the reasoning in encrypted form, about twice as long. The text may be only a summary.
+    if (part.type === "reasoning") return units + Math.max(part.text.length, JSON.stringify(part.providerOptions ?? {}).length / 2);
+    return units + (part.type === "file" ? IMAGE_UNITS : JSON.stringify({ ...part, providerOptions: undefined }).length);
   }, 0);
 }
 
@@ -45,7 +47,7 @@ function shorten(message: ToolModelMessage): ToolModelMessage {
     if (value.length <= SHORTENED_UNITS + SHORTENED_NOTE.length) return part;
     return { ...part, output: { ...part.output, value: `${value.slice(0, SHORTENED_UNITS).toWellFormed()}${SHORTENED_NOTE}` } };
   });
-  return { ...message, content };
+  return content.every((part, index) => part === message.content[index]) ? message : { ...message, content };
 }
 
 /**
@@ -78,6 +80,7 @@ export function conversationText(messages: readonly ModelMessage[], units: numbe
 function messageText({ content }: ModelMessage): string {
   if (typeof content === "string") return content;
   return content
+    .filter(({ type }) => type !== "reasoning")
     .map((part) => {
       switch (part.type) {
         case "text":

@@ -27,18 +27,21 @@ async function windowOf(messages: readonly ModelMessage[], answer: () => Promise
     asked.push(prompt);
     return answer();
   };
-  const window = new ContextWindow(turns, undefined, { contextTokens: CONTEXT, fixedUnits: 0, state, ask, warn: context.warn });
+  const window = new ContextWindow(
+    { messages, turns },
+    { contextTokens: CONTEXT, fixedUnits: 0, state, ask, compacted: () => undefined, warn: context.warn },
+  );
   const compact = (isTooLong = false) => window.fit(messages, new AbortController().signal, isTooLong);
   return { window, state, asked, notes, compact };
 }
 
 test("messages stay as they are up to 70 % of the context", async () => {
-  const fitting = [user("x".repeat(Math.floor(FULL * 0.7) - 10)), said("short")];
+  const fitting = [user("x".repeat(Math.floor(FULL * 0.7) - 10)), said("short"), user("z")];
   expect(await (await windowOf(fitting)).compact()).toBe(fitting);
   const { window, compact } = await windowOf(fitting);
   // The endpoint counts more tokens than expected.
   window.sent(fitting, CONTEXT * 0.71);
-  expect(await compact()).not.toBe(fitting);
+  expect(await compact()).not.toEqual(fitting);
 });
 
 test("first, old results of tools are shortened, but not those of the latest answers", async () => {

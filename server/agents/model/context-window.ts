@@ -3,6 +3,7 @@ import type { AgentContext } from "../runtime/agent-runtime.ts";
 import type { AgentState } from "./agent-state.ts";
 import { conversationText, shortenResults, splitConversation, unitsOf } from "./compaction.ts";
 import { ModelError } from "./model-client.ts";
+import type { Transcript } from "./transcript.ts";
 
 /** Share of the context at which a conversation is compacted. */
 const FULL = 0.7;
@@ -26,6 +27,8 @@ export interface ContextWindowOptions {
   readonly state: AgentState;
   /** Asks the model, without tools. */
   readonly ask: (prompt: string, signal: AbortSignal) => Promise<string>;
+  /** Receives the conversation whenever it was changed to fit. */
+  readonly compacted: (conversation: Transcript) => void;
   readonly warn: AgentContext["warn"];
 }
 
@@ -38,20 +41,17 @@ export class ContextWindow {
   readonly #prompt: ModelMessage | undefined;
   #summary: ModelMessage | undefined;
 
-  /**
-   * @param turns `seq` of the events that begin turns, by the messages of their prompts. The last one is the running turn
-   * @param summary message that stands for the conversation before; undefined if there is none
-   */
-  constructor(turns: ReadonlyMap<ModelMessage, number>, summary: ModelMessage | undefined, options: ContextWindowOptions) {
-    this.#summary = summary;
+  /** @param conversation its last turn is the running one */
+  constructor({ messages: [first], turns }: Transcript, options: ContextWindowOptions) {
+    this.#summary = first?.role === "user" && typeof first.content === "string" && !turns.has(first) ? first : undefined;
     this.#turns = turns;
     this.#prompt = [...turns.keys()].at(-1);
     this.#options = options;
   }
 
-  /** Records the tokens that the endpoint has counted for a request. */
+  /** Records the tokens that the endpoint has counted for a request. Endpoints that count none report 0. */
   sent(messages: readonly ModelMessage[], tokens: number): void {
-    this.#last = { units: unitsOf(messages), tokens };
+    if (tokens > 0) this.#last = { units: unitsOf(messages), tokens };
   }
 
   /**
@@ -69,8 +69,10 @@ export class ContextWindow {
     const actual = isTooLong ? Math.min(contextTokens, tokens) : contextTokens;
     const goal = Math.max(0, units - (tokens - actual * COMPACTED) / TOKENS_PER_UNIT);
     const shortened = shortenResults(messages, goal);
-    if (unitsOf(shortened) <= goal) return shortened;
-    return this.#summarize(shortened, actual, signal);
+    const fitting = unitsOf(shortened) <= goal ? shortened : await this.#summarize(shortened, actual, signal);
+    if (fitting.every((message, index) => message === messages[index])) return messages;
+    this.#options.compacted({ messages: fitting, turns: this.#turns });
+    return fitting;
   }
 
   async #summarize(messages: readonly ModelMessage[], contextTokens: number, signal: AbortSignal): Promise<readonly ModelMessage[]> {
@@ -82,7 +84,7 @@ export class ContextWindow {
     if (replaced.length === 0) return messages;
     const summary = await this.#summaryOf(conversationText(older, unitsFor(COMPACTED)), signal);
     const turn = messages.slice(0, older.length + 1).findLast((message) => this.#turns.has(message));
-    // Later turns read the log from the first turn that was kept, at least in part.
+    // If transcripts are missing, later turns read the log from the first turn that was kept, at least in part.
     const seq = turn === undefined ? undefined : this.#turns.get(turn);
     if (seq !== undefined) await this.#options.state.change({ summary: { text: summary, seq: seq - 1 } });
     this.#summary = summaryMessage(summary);

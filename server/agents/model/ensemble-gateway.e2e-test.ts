@@ -45,9 +45,10 @@ test("a model agent answers, and its next request holds the conversation, also a
       content: [
         { type: "text", text: "Hi" },
         { type: "image_url", image_url: { url: `data:image/png;base64,${image.data}` } },
+        { type: "text", text: "(Attached file: a.png, stored as attachments/a.png)" },
       ],
     },
-    { role: "assistant", content: "Hello number 0" },
+    { role: "assistant", content: "Hello number 0", reasoning_content: "They greet me." },
     { role: "user", content: "And again?" },
   ]);
 });

@@ -4,21 +4,22 @@ import { whenNotHeld } from "../../core/util/work-guard.ts";
 import type { AgentContext, AgentInstance, TurnInput, TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { AgentState } from "./agent-state.ts";
-import { ContextWindow, summaryMessage } from "./context-window.ts";
+import { ContextWindow } from "./context-window.ts";
 import { createTools, TOOL_GROUPS } from "./create-tools.ts";
 import { expectedUsage } from "./expected-usage.ts";
+import { folderInstructions } from "./folder-instructions.ts";
+import { ModelHistory } from "./history/model-history.ts";
+import { TurnRecorder } from "./history/turn-recorder.ts";
+import { recordFields } from "./history/turn-records.ts";
 import { instructionsFor } from "./instructions.ts";
 import type { ModelClient } from "./model-client.ts";
 import type { ModelSelection, SelectedModel } from "./model-selection.ts";
 import { RejectedContent } from "./rejected-content.ts";
 import { repositoryInstructions } from "./repository-instructions.ts";
-import { earlierMessages, promptMessage } from "./session-messages.ts";
+import { promptMessage } from "./session-messages.ts";
 import type { ToolSet } from "./tool-set.ts";
 import { WorkspaceFiles } from "./tools/workspace-files.ts";
 import { TurnLoop } from "./turn-loop.ts";
-
-/** Bytes of the log that are read for each token of the model's context. A token has about four characters. */
-const BYTES_PER_TOKEN = 8;
 
 export interface EnsembleInstanceOptions {
   readonly entry: EnsembleAgent;
@@ -30,13 +31,14 @@ export interface EnsembleInstanceOptions {
   readonly root: string;
 }
 
-/** A model agent of one session. The conversation is in the session's log, so that nothing is lost when the agent ends. */
+/** A model agent of one session. The conversation is stored with the session, so that nothing is lost when the agent ends. */
 export class EnsembleInstance implements AgentInstance {
   readonly exited: Promise<TurnFailure | null>;
   readonly #exit: (failure: TurnFailure | null) => void;
   readonly #options: EnsembleInstanceOptions;
   readonly #tools: ToolSet;
   readonly #modes: ReturnType<typeof createTools>["modes"];
+  readonly #history: ModelHistory;
   #turn: TurnLoop | null = null;
   /** Instructions from `AGENTS.md`, as of the start of the last turn. */
   #repositoryInstructions = "";
@@ -54,18 +56,23 @@ export class EnsembleInstance implements AgentInstance {
     const { tools, modes } = createTools({ context, root, groups, contextTokens, state });
     this.#tools = withoutSecrets(tools, new SecretValues(context.provisions.secrets));
     this.#modes = modes;
+    this.#history = new ModelHistory(context, state);
     this.#reportSettings();
   }
 
   prompt(input: TurnInput, output: TurnOutput): Promise<TurnOutcome> {
-    const { selection, models } = this.#options;
+    const { selection, models, context } = this.#options;
     // A turn keeps its model and effort, because signed reasoning is valid only for the model that wrote it.
     const selected = selection.current;
-    const { endpoint, outputTokens } = selected;
+    const { endpoint, outputTokens, contextTokens } = selected;
+    const recorder = new TurnRecorder(output.turnId, context);
     const turn = new TurnLoop({
       tools: this.#tools,
       output,
       model: endpoint.model,
+      record: (record) => recorder.add(record),
+      instructionsFor: (call, known, signal) =>
+        this.#readInstructions((files) => folderInstructions(call, known, { files, contextTokens, signal })),
       request: async (part, reader, signal) => {
         const request = { ...part, endpoint, instructions: this.#instructions(), outputTokens };
         // Cancels the turn if its credits do not cover the request.
@@ -76,7 +83,7 @@ export class EnsembleInstance implements AgentInstance {
       },
     });
     this.#turn = turn;
-    const outcome = this.#run(turn, input, output, selected);
+    const outcome = this.#run(turn, input, output, selected, recorder).finally(() => recorder.written);
     this.#running = outcome.catch(() => undefined);
     return outcome;
   }
@@ -112,26 +119,31 @@ export class EnsembleInstance implements AgentInstance {
     this.#exit(null);
   }
 
-  async #run(turn: TurnLoop, input: TurnInput, output: TurnOutput, { endpoint, contextTokens }: SelectedModel): Promise<TurnOutcome> {
+  async #run(
+    turn: TurnLoop,
+    input: TurnInput,
+    output: TurnOutput,
+    { endpoint, contextTokens }: SelectedModel,
+    recorder: TurnRecorder,
+  ): Promise<TurnOutcome> {
     const { context, root, state } = this.#options;
-    const { text, seq } = state.fields.summary ?? { text: null, seq: 0 };
-    const earlier = await earlierMessages(context.conversation, seq, contextTokens * BYTES_PER_TOKEN);
-    const prompt = await promptMessage(input, root, output);
-    const summary = text === null ? undefined : summaryMessage(text);
+    const { conversation, start } = await this.#history.begin(await promptMessage(input, root, output), contextTokens);
+    recorder.add(start);
     this.#repositoryInstructions = (await Promise.race([this.#readRepositoryInstructions(turn, contextTokens), turn.cancelled])) ?? "";
     // MCP servers may take a minute to start.
     const tools = await Promise.race([this.#tools.list(), turn.cancelled]);
     if (tools === null) return { kind: "cancelled" };
-    const turns = new Map([...earlier.turns, [prompt, earlier.lastSeq + 1]]);
-    const window = new ContextWindow(turns, summary, {
+    const window = new ContextWindow(conversation, {
       contextTokens,
       fixedUnits: this.#instructions().length + JSON.stringify(tools).length,
       state,
       ask: (question) => turn.answer(question),
+      compacted: (compacted) => recorder.add({ type: "compaction", ...recordFields(compacted) }),
       warn: context.warn,
     });
-    const rejected = new RejectedContent(state, endpoint.model, turns);
-    return turn.run([...(summary === undefined ? [] : [summary]), ...earlier.messages, prompt], window, rejected);
+    const outcome = await turn.run(conversation.messages, window, new RejectedContent(state, endpoint.model, conversation.turns));
+    if (outcome.kind === "complete") recorder.add({ type: "end" });
+    return outcome;
   }
 
   #instructions(): string {
@@ -141,15 +153,19 @@ export class EnsembleInstance implements AgentInstance {
     return parts.filter((part) => part !== "").join("\n\n");
   }
 
-  /** Reads `AGENTS.md`, unless the agent has no access to the workspace. */
-  async #readRepositoryInstructions(turn: TurnLoop, contextTokens: number): Promise<string> {
+  #readRepositoryInstructions(turn: TurnLoop, contextTokens: number): Promise<string> {
+    const cancelled = new AbortController();
+    void turn.cancelled.then(() => cancelled.abort());
+    return this.#readInstructions((files) => repositoryInstructions(files, contextTokens, cancelled.signal));
+  }
+
+  /** Reads `AGENTS.md` files, unless the agent has no access to the workspace. */
+  async #readInstructions(read: (files: WorkspaceFiles) => Promise<string>): Promise<string> {
     const { entry, context, root } = this.#options;
     const { tools = TOOL_GROUPS } = entry;
     if (!tools.includes("files") && !tools.includes("run")) return "";
-    const cancelled = new AbortController();
-    void turn.cancelled.then(() => cancelled.abort());
-    const instructions = await repositoryInstructions(new WorkspaceFiles(root, context.host), contextTokens, cancelled.signal);
-    return new SecretValues(context.provisions.secrets).removeFrom(instructions);
+    const secrets = new SecretValues(context.provisions.secrets);
+    return secrets.removeFrom(await read(new WorkspaceFiles(root, context.host)));
   }
 
   #reportSettings(): void {

@@ -60,6 +60,11 @@ export function resultMessages(
   return [tool, userMessage("Images returned by the tools:", shown)];
 }
 
+/** Returns an ID for a tool call that all endpoints accept. The strictest, Mistral, requires nine letters or digits. */
+export function portableCallId(letter: string, number: number): string {
+  return `${letter}${number.toString(36).padStart(8, "0")}`;
+}
+
 /** Returns the text of a message. */
 export function textOf({ content }: ModelMessage): string {
   if (typeof content === "string") return content;

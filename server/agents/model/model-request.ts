@@ -59,11 +59,17 @@ export interface ModelUsage {
   readonly outputTokens: number;
 }
 
+/** A tool call in an answer. Its `id` is that of its events, and unique. */
+export interface ModelCall extends ToolCall {
+  /** ID of the call in the messages. */
+  readonly providerId: string;
+}
+
 /** A complete answer. */
 export interface ModelAnswer {
   /** The answer as a message for the next request. Empty if the model has written nothing. */
   readonly messages: readonly ModelMessage[];
-  readonly calls: readonly ToolCall[];
+  readonly calls: readonly ModelCall[];
   readonly end: "complete" | "max_tokens" | "refusal";
   readonly usage: ModelUsage;
 }

@@ -1,4 +1,5 @@
 import type { ModelMessage } from "ai";
+import { asForeign } from "./request-messages.ts";
 
 const NO_IMAGE = "(An image was omitted, because the model's endpoint rejects the conversation with it.)";
 const NO_CONTENT = "(Omitted, because the model's endpoint rejects the conversation with it.)";
@@ -9,6 +10,8 @@ export interface Omission {
   readonly images: "none" | "unanswered" | "all";
   /** Whether to omit all input at the end of earlier turns that the model has not answered. */
   readonly unanswered: boolean;
+  /** Whether to omit the reasoning and signatures of answers, which an endpoint rejects if another model now has the same name. */
+  readonly reasoning?: boolean;
 }
 
 export const NO_OMISSION: Omission = { images: "none", unanswered: false };
@@ -17,8 +20,10 @@ export const NO_OMISSION: Omission = { images: "none", unanswered: false };
 export const OMISSIONS: readonly Omission[] = [
   { images: "unanswered", unanswered: false },
   { images: "all", unanswered: false },
+  { images: "none", unanswered: false, reasoning: true },
   { images: "none", unanswered: true },
   { images: "all", unanswered: true },
+  { images: "all", unanswered: true, reasoning: true },
 ];
 
 /** Whether a conversation contains an image. */
@@ -43,6 +48,7 @@ export function omit(
   return messages.flatMap((message) => {
     if (starts.has(message)) omission = omissionOf(message);
     if (message === prompts.at(-1)) return [message];
+    if (omission.reasoning && message.role === "assistant") return [asForeign(message)];
     const position = unanswered.get(message);
     // Some chat templates require that user and assistant alternate.
     if (omission.unanswered && position !== undefined) return position === 0 ? [withoutContent(message), NO_ANSWER] : [];

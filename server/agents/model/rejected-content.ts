@@ -17,11 +17,15 @@ export class RejectedContent {
 
   /** Applies an omission, in addition to those that the model has needed for earlier turns. */
   omit(messages: readonly ModelMessage[], omission: Omission): readonly ModelMessage[] {
-    const { images, unansweredImages, unanswered } = this.#known;
+    const { images, unansweredImages, unanswered, reasoning = 0 } = this.#known;
     return omit(messages, [...this.#turns.keys()], (prompt) => {
       const seq = (prompt && this.#turns.get(prompt)) ?? 0;
       const known = seq < unansweredImages ? "unanswered" : omission.images;
-      return { images: seq < images || omission.images === "all" ? "all" : known, unanswered: seq < unanswered || omission.unanswered };
+      return {
+        images: seq < images || omission.images === "all" ? "all" : known,
+        unanswered: seq < unanswered || omission.unanswered,
+        reasoning: seq < reasoning || omission.reasoning === true,
+      };
     });
   }
 
@@ -34,11 +38,12 @@ export class RejectedContent {
     if (omission.images === "all") rejected.images = hasImages([prompt]) ? seq : seq + 1;
     if (omission.images === "unanswered") rejected.unansweredImages = seq;
     if (omission.unanswered) rejected.unanswered = seq;
+    if (omission.reasoning) rejected.reasoning = seq + 1;
     await this.#state.change({ rejected });
   }
 
   get #known() {
     const { rejected } = this.#state.fields;
-    return rejected?.model === this.#model ? rejected : { model: this.#model, images: 0, unansweredImages: 0, unanswered: 0 };
+    return rejected?.model === this.#model ? rejected : { model: this.#model, images: 0, unansweredImages: 0, unanswered: 0, reasoning: 0 };
   }
 }

@@ -10,21 +10,15 @@ import {
   type TurnInput,
   type TurnOutput,
 } from "../runtime/agent-runtime.ts";
-import { ATTACHMENTS_FOLDER, storeAttachment } from "../runtime/store-attachment.ts";
+import { storeAttachment } from "../runtime/store-attachment.ts";
 import { filePart, isShown, type UserPart, userMessage } from "./model-messages.ts";
-import { type Transcript, transcript } from "./transcript.ts";
+import type { FileReader } from "./transcript.ts";
 
 /** Maximum size of all files of the earlier conversation, in bytes. Older ones are only named. */
-const FILE_BYTES = 16 * 1024 * 1024;
+export const FILE_BYTES = 16 * 1024 * 1024;
 
-export interface EarlierMessages extends Transcript {
-  /** `seq` of the last event. */
-  readonly lastSeq: number;
-}
-
-/** Returns the conversation before the running turn. */
-export async function earlierMessages(conversation: Conversation, afterSeq: number, maxBytes: number): Promise<EarlierMessages> {
-  const events = await conversation.events(afterSeq, maxBytes);
+/** Loads the files that events link to, newest first. */
+export async function fileReader(events: readonly ConversationEvent[], conversation: Conversation): Promise<FileReader> {
   const contents = new Map<Media, Buffer>();
   let room = FILE_BYTES;
   for (const media of events.flatMap(mediaOf).reverse()) {
@@ -34,8 +28,7 @@ export async function earlierMessages(conversation: Conversation, afterSeq: numb
     room -= bytes.length;
     contents.set(media, bytes);
   }
-  const lastSeq = events.at(-1)?.seq ?? afterSeq;
-  return { ...transcript(events, (media) => filePart(media, contents.get(media) ?? null, null)), lastSeq };
+  return (media) => filePart(media, contents.get(media) ?? null, null);
 }
 
 /**
@@ -52,8 +45,7 @@ export async function promptMessage({ text, attachments }: TurnInput, root: stri
     const part = filePart(attachment, bytes ?? null, null);
     const { path } = await storeAttachment(attachment, root, output);
     if (isShown(part)) files.push(part);
-    // The instructions name the usual place. Later turns repeat the message without a path, so a note costs a hit of the provider's cache.
-    if (!isShown(part) || path !== `${ATTACHMENTS_FOLDER}/${attachment.name}`) files.push(filePart(attachment, null, path));
+    files.push(filePart(attachment, null, path));
   }
   return userMessage(text, files);
 }

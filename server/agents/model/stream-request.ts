@@ -1,20 +1,20 @@
 import { randomUUID } from "node:crypto";
 import { type AssistantModelMessage, jsonSchema, type ModelMessage, streamText, type ToolSet, tool } from "ai";
 import { parsedJson } from "../../core/util/parsed-json.ts";
+import { CACHED, withCacheBreakpoints } from "./cache-breakpoints.ts";
 import { type EndpointFetch, isServerError, RejectionError, SilenceError } from "./endpoint-fetch.ts";
 import { endpointLimit } from "./endpoint-limit.ts";
 import { languageModel } from "./language-model.ts";
-import type { ModelAnswer, ModelPart, ModelRequest } from "./model-request.ts";
+import type { ModelAnswer, ModelCall, ModelPart, ModelRequest } from "./model-request.ts";
 import { hasImages } from "./omissions.ts";
 import { PROVIDERS } from "./providers.ts";
 import { blamesContent, mayBlameContent, reasonIn } from "./rejection.ts";
+import { requestMessages } from "./request-messages.ts";
 import { toolInput } from "./tool-input.ts";
-import type { ToolCall, ToolDescription } from "./tool-set.ts";
+import type { ToolDescription } from "./tool-set.ts";
 
 /** Node.js closes connections that are silent for longer. */
 const MAX_SILENCE_MS = 295_000;
-/** Marks the end of what Anthropic shall keep in its cache for the next request. */
-const CACHED = { anthropic: { cacheControl: { type: "ephemeral" } } } as const;
 
 /** Receives the answer while it arrives. */
 export interface PartSink {
@@ -38,13 +38,14 @@ export async function streamRequest(
   const { api, url } = endpoint;
   const silenceMs = Math.min(endpoint.silenceMs, MAX_SILENCE_MS);
   const maxOutputTokens = outputTokens ?? PROVIDERS[api].outputTokens;
+  const prepared = requestMessages({ endpoint, instructions, tools, messages });
   const result = streamText({
     model: await languageModel(
       endpoint,
       fetches.of(url, silenceMs, (response) => isOutage(response, messages)),
     ),
     ...(instructions === "" ? {} : { instructions: { role: "system", content: instructions, providerOptions: CACHED } }),
-    messages: withCacheMark(messages),
+    messages: withCacheBreakpoints(prepared.messages),
     tools: toolSetOf(tools),
     // See `retryTransient` and `LimitWaits`.
     maxRetries: 0,
@@ -55,7 +56,7 @@ export async function streamRequest(
     onError: () => undefined,
     ...(maxOutputTokens === undefined ? {} : { maxOutputTokens }),
   });
-  const calls: ToolCall[] = [];
+  const calls: ModelCall[] = [];
   // Some endpoints repeat IDs, or send none.
   const ids = new Map<string, string>();
   for await (const part of result.stream) {
@@ -70,10 +71,13 @@ export async function streamRequest(
         ids.set(part.id, randomUUID());
         sink.add({ type: "call", id: ids.get(part.id) ?? "", name: part.toolName });
         break;
-      case "tool-call":
-        calls.push({ id: ids.get(part.toolCallId) ?? randomUUID(), name: part.toolName, input: part.input });
+      case "tool-call": {
+        const id = ids.get(part.toolCallId) ?? randomUUID();
+        const isUsable = part.toolCallId !== "" && !calls.some(({ providerId }) => providerId === part.toolCallId);
+        calls.push({ id, providerId: isUsable ? part.toolCallId : id, name: part.toolName, input: part.input });
         ids.delete(part.toolCallId);
         break;
+      }
       case "error":
         throw part.error;
       case "abort":
@@ -84,7 +88,9 @@ export async function streamRequest(
   const [finishReason, usage, response] = await Promise.all([result.finishReason, result.usage, result.responseMessages]);
   if (finishReason === "error" || finishReason === "interrupted") throw new Error("The answer was interrupted.");
   return {
-    messages: response.flatMap((message) => (message.role === "assistant" ? ownParts(message, calls) : [])),
+    messages: response
+      .flatMap((message) => (message.role === "assistant" ? ownParts(message, calls) : []))
+      .map((message) => prepared.withOrigin(message)),
     calls,
     end: finishReason === "length" ? "max_tokens" : finishReason === "content-filter" ? "refusal" : "complete",
     usage: {
@@ -120,19 +126,15 @@ function toolSetOf(tools: readonly ToolDescription[]): ToolSet {
   );
 }
 
-function withCacheMark(messages: readonly ModelMessage[]): ModelMessage[] {
-  return messages.map((message, index) => (index === messages.length - 1 ? { ...message, providerOptions: CACHED } : message));
-}
-
 /** Returns the message without results of tools and descriptions of the response, and with the calls as they are run. */
-function ownParts(message: AssistantModelMessage, calls: readonly ToolCall[]): AssistantModelMessage[] {
+function ownParts(message: AssistantModelMessage, calls: readonly ModelCall[]): AssistantModelMessage[] {
   if (typeof message.content === "string") return [message];
   let index = 0;
   const content = message.content.flatMap((part): typeof message.content => {
     if (part.type === "tool-result" || part.type === "custom") return [];
     if (part.type !== "tool-call") return [part];
-    const { id = part.toolCallId, input } = calls[index++] ?? {};
-    return [{ ...part, toolCallId: id, input: toolInput(input) }];
+    const { providerId = part.toolCallId, input } = calls[index++] ?? {};
+    return [{ ...part, toolCallId: providerId, input: toolInput(input) }];
   });
   return content.length === 0 ? [] : [{ ...message, content }];
 }

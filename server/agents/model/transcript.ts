@@ -1,7 +1,7 @@
 import type { AssistantModelMessage, ModelMessage, ToolCallPart } from "ai";
 import type { Media, ToolContent } from "../../../generated/gateway/types.ts";
 import type { ConversationEvent } from "../runtime/agent-runtime.ts";
-import { resultMessages, type UserPart, userMessage } from "./model-messages.ts";
+import { portableCallId, resultMessages, type UserPart, userMessage } from "./model-messages.ts";
 import { toolInput } from "./tool-input.ts";
 import type { ToolImage, ToolResult } from "./tool-set.ts";
 
@@ -44,7 +44,6 @@ class TranscriptWriter {
   /** Tool calls of the current answer, by their ID in the log. */
   #calls = new Map<string, LoggedCall>();
   #guidance: string[] = [];
-  #callCount = 0;
 
   constructor(read: FileReader) {
     this.#read = read;
@@ -69,10 +68,8 @@ class TranscriptWriter {
         this.#call(event);
         break;
       case "tool_result":
-        this.#settle(event.toolCallId, { text: outputText(event.output), images: imagesIn(event.content, this.#read), isError: false });
-        break;
       case "tool_error":
-        this.#settle(event.toolCallId, { text: event.message, images: [], isError: true });
+        this.#settle(event.toolCallId, loggedResult(event, this.#read));
         break;
       case "steered":
         // The model reads guidance after the results of the calls that were running.
@@ -110,12 +107,11 @@ class TranscriptWriter {
     if (this.#calls.size > 0 && this.#isSettled) this.finishAnswer();
   }
 
-  #call({ toolCallId, toolName, input }: Extract<ConversationEvent, { type: "tool_call" }>): void {
+  #call({ seq, toolCallId, toolName, input }: Extract<ConversationEvent, { type: "tool_call" }>): void {
     if (this.#calls.has(toolCallId)) return;
-    this.#callCount++;
     const name = toolName.replaceAll(FOREIGN_CHARACTERS, "_").slice(0, NAME_LENGTH) || "tool";
     // The log of another agent may repeat IDs, or have some that endpoints reject.
-    const part: ToolCallPart = { type: "tool-call", toolCallId: `earlier-${this.#callCount}`, toolName: name, input: toolInput(input) };
+    const part: ToolCallPart = { type: "tool-call", toolCallId: portableCallId("e", seq), toolName: name, input: toolInput(input) };
     this.#calls.set(toolCallId, { part, result: null });
   }
 
@@ -123,6 +119,16 @@ class TranscriptWriter {
     const call = this.#calls.get(toolCallId);
     if (call !== undefined) call.result ??= result;
   }
+}
+
+/** Converts the event that ends a tool call to its result; without an event, the result says that the outcome is unknown. Pure. */
+export function loggedResult(
+  event: Extract<ConversationEvent, { type: "tool_result" | "tool_error" }> | undefined,
+  read: FileReader,
+): ToolResult {
+  if (event === undefined) return UNKNOWN;
+  if (event.type === "tool_error") return { text: event.message, images: [], isError: true };
+  return { text: outputText(event.output), images: imagesIn(event.content, read), isError: false };
 }
 
 function outputText(output: unknown): string {

@@ -3,10 +3,11 @@ import type { ModelMessage } from "ai";
 import type { TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { ContextWindow } from "./context-window.ts";
+import type { TurnRecord } from "./history/turn-records.ts";
 import { LimitWaits } from "./limit-waits.ts";
 import { ModelError, type PartReader } from "./model-client.ts";
 import { resultMessages, textOf, userMessage } from "./model-messages.ts";
-import type { ModelAnswer, ModelPart, ModelRequest, ModelUsage } from "./model-request.ts";
+import type { ModelAnswer, ModelCall, ModelPart, ModelRequest, ModelUsage } from "./model-request.ts";
 import { NO_OMISSION, OMISSIONS, type Omission } from "./omissions.ts";
 import { PartialAnswer } from "./partial-answer.ts";
 import type { RejectedContent } from "./rejected-content.ts";
@@ -20,6 +21,10 @@ export interface TurnLoopOptions {
   readonly output: TurnOutput;
   /** Name of the model. */
   readonly model: string;
+  /** Stores what the turn adds to the conversation. */
+  readonly record: (record: TurnRecord) => void;
+  /** Returns the instructions for the folders of a call that `known` does not contain; empty if there are none. */
+  readonly instructionsFor: (call: ToolCall, known: readonly ModelMessage[], signal: AbortSignal) => Promise<string>;
   /** Sends a request to the model. */
   readonly request: (request: Pick<ModelRequest, "messages" | "tools">, reader: PartReader, signal: AbortSignal) => Promise<ModelAnswer>;
 }
@@ -70,20 +75,30 @@ export class TurnLoop {
    * @throws AgentError if the model cannot answer
    */
   async run(conversation: readonly ModelMessage[], window: MessageWindow, rejected: RejectedContent): Promise<TurnOutcome> {
+    const { record } = this.#options;
     let messages = [...conversation];
+    const add = (added: Extract<TurnRecord, { messages: unknown }>) => {
+      messages.push(...added.messages);
+      record(added);
+    };
     for (let requests = 0; requests < MAX_REQUESTS; requests++) {
       const asked = await this.#unlessCancelled(() => this.#askFitting(messages, window, rejected));
       if (asked === null) return { kind: "cancelled" };
       const { answer } = asked;
-      messages = [...asked.messages, ...answer.messages];
+      messages = [...asked.messages];
+      add({
+        type: "answer",
+        messages: [...answer.messages],
+        calls: answer.calls.map(({ id, providerId, name }) => ({ id, providerId, name })),
+      });
       if (answer.calls.length > 0) {
-        const results = await this.#callAll(answer.calls);
+        const results = await this.#callAll(answer.calls, messages);
         if (results === null) return { kind: "cancelled" };
-        messages.push(...resultMessages(results));
+        add({ type: "results", messages: results });
       } else if (this.#guidance.length === 0) {
         return { kind: "complete", stopReason: answer.end === "complete" ? "end_turn" : answer.end };
       }
-      messages.push(...this.#guidance.map((guidance) => userMessage(guidance)));
+      for (const guidance of this.#guidance) add({ type: "guidance", messages: [userMessage(guidance)] });
       this.#guidance = [];
     }
     return { kind: "complete", stopReason: "max_turn_requests" };
@@ -114,14 +129,17 @@ export class TurnLoop {
 
   /** Sends the messages. Waits while the endpoint accepts no requests, and adds the text so far and new guidance to the next attempt. */
   async #askWaiting(messages: readonly ModelMessage[], window: MessageWindow, rejected: RejectedContent): Promise<Exchange> {
-    const { output } = this.#options;
+    const { output, record } = this.#options;
     const partial = new PartialAnswer();
     let hasWaited = false;
     const attempt = async () => {
       const guidance = hasWaited ? this.#guidance.map((content) => userMessage(content)) : [];
-      const sent = [...messages, ...partial.continuation, ...guidance];
+      const { continuation } = partial;
+      const sent = [...messages, ...continuation, ...guidance];
       const answer = await this.#ask(sent, window, rejected, partial);
       this.#guidance.splice(0, guidance.length);
+      if (continuation.length > 0) record({ type: "continuation", messages: continuation });
+      for (const message of guidance) record({ type: "guidance", messages: [message] });
       return { messages: sent, answer };
     };
     return new LimitWaits(output, this.#cancelled.signal).run(attempt, () => {
@@ -195,16 +213,20 @@ export class TurnLoop {
     else output.thought(part.text);
   }
 
-  /** Runs tool calls one after the other. Returns null if the turn was cancelled. */
-  async #callAll(calls: readonly ToolCall[]): Promise<{ call: ToolCall; result: ToolResult }[] | null> {
-    const { tools, output } = this.#options;
+  /** Runs tool calls one after the other, and returns the messages with their results; null if the turn was cancelled. */
+  async #callAll(calls: readonly ModelCall[], messages: readonly ModelMessage[]): Promise<ModelMessage[] | null> {
+    const { tools, output, instructionsFor } = this.#options;
     const { signal } = this.#cancelled;
     const results: { call: ToolCall; result: ToolResult }[] = [];
     for (const call of calls) {
       if (signal.aborted) return null;
-      results.push({ call, result: await tools.call(call, output, signal) });
+      const result = await tools.call(call, output, signal);
+      // Part of the result, because a change of the agent's instructions would invalidate the provider's cache.
+      const instructions = await instructionsFor(call, [...messages, ...resultMessages(results)], signal);
+      const text = instructions === "" ? result.text : `${result.text}\n\n${instructions}`;
+      results.push({ call: { ...call, id: call.providerId }, result: { ...result, text } });
     }
-    return signal.aborted ? null : results;
+    return signal.aborted ? null : resultMessages(results);
   }
 
   #count(usage: ModelUsage): void {

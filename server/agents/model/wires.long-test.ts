@@ -1,7 +1,7 @@
 import type { ModelMessage } from "ai";
 import { afterAll, expect, test } from "vitest";
 import { ModelClient } from "./model-client.ts";
-import { resultMessages } from "./model-messages.ts";
+import { portableCallId, resultMessages } from "./model-messages.ts";
 import type { ModelAnswer, ModelPart, ModelRequest } from "./model-request.ts";
 import type { Api, ReceivedRequest, Reply, Step } from "./testing/model-endpoint.ts";
 import { startEndpoint } from "./testing/start-endpoint.ts";
@@ -86,11 +86,12 @@ test.each(APIS)("%s: the next request repeats the answer, and gives each call it
     steps: [{ thought: "Hm." }, { text: "I look." }, { call: "x", name: "read_file", input: '{"path":"a"}' }],
   });
   const call = answer?.calls[0] ?? expect.fail("There is no call.");
-  const result = resultMessages([{ call, result: { text: "content of a", images: [], isError: false } }]);
+  const result = resultMessages([{ call: { ...call, id: call.providerId }, result: { text: "content of a", images: [], isError: false } }]);
   const messages: ModelMessage[] = [{ role: "user", content: "Hello" }, ...(answer?.messages ?? []), ...result];
   const { requests } = await exchange(api, { steps: [{ text: "Done." }] }, { messages });
   const sent = JSON.stringify(requests[0]?.body);
-  expect(sent.split(call.id)).toHaveLength(3);
+  // Each exchange has its own endpoint, which does not know the IDs of another.
+  expect(sent.split(portableCallId("f", 1))).toHaveLength(3);
   for (const text of ["Be brief.", "I look.", "content of a"]) expect(sent).toContain(text);
 });
 

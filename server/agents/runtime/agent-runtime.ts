@@ -80,6 +80,7 @@ export interface TextDetail {
 
 /** Sink for the output of an agent during a turn. Output written after the turn has ended is discarded. */
 export interface TurnOutput {
+  readonly turnId: string;
   /** Writes a chunk of the agent's answer. An empty text writes nothing, but resets the timeout for silent agents. */
   text(text: string, detail?: TextDetail): void;
   /**
@@ -145,6 +146,7 @@ export interface AgentContext {
   readonly workspace: string;
   /** Storage that survives restarts of the agent. */
   readonly memory: AgentMemory;
+  readonly transcripts: TranscriptStore;
   /** Messages of the session before the running turn. */
   readonly conversation: Conversation;
   /** Stores data that is too large for an event. Returns its download path in the REST API, or null if it cannot be stored. */
@@ -167,6 +169,16 @@ export interface AgentMemory {
   write(text: string): Promise<void>;
 }
 
+/** Storage for a text of each turn, which clients never receive. Forks copy it; exports do not. */
+export interface TranscriptStore {
+  /** Returns null if the turn has no transcript. */
+  read(turnId: string): Promise<string | null>;
+  create(turnId: string, text: string): Promise<void>;
+  append(turnId: string, text: string): Promise<void>;
+}
+
+export const NO_TRANSCRIPTS: TranscriptStore = { read: async () => null, create: async () => undefined, append: async () => undefined };
+
 /** The part of an event that belongs to the conversation. */
 export type ConversationEvent = { readonly seq: number } & (
   | Pick<TurnStarted, "type" | "text" | "attachments" | "startedBy">
@@ -176,7 +188,7 @@ export type ConversationEvent = { readonly seq: number } & (
   | Pick<ToolCall, "type" | "toolCallId" | "toolName" | "input">
   | Pick<ToolResult, "type" | "toolCallId" | "output" | "content">
   | Pick<ToolError, "type" | "toolCallId" | "message">
-  | Pick<TurnComplete | TurnStopped | TurnError, "type">
+  | (Pick<TurnComplete | TurnStopped | TurnError, "type"> & { readonly turnId?: string })
 );
 
 /** Earlier messages of a session. Both methods fail if the log cannot be read. */

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import type { AgentEvent, AgentPermission, AgentQuestion, TurnOutput } from "../runtime/agent-runtime.ts";
 import type { RequestAnswer } from "../runtime/turn-outcome.ts";
 
@@ -17,6 +18,7 @@ interface Waiter {
 
 /** Turn output that records everything and answers questions as set by the test. */
 export class RecordingOutput implements TurnOutput {
+  readonly turnId = randomUUID();
   readonly recorded: Recorded[] = [];
   /** Length of the text so far. */
   said = 0;

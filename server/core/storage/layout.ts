@@ -147,6 +147,16 @@ export class Layout {
     return join(this.session(sessionId), "agent.json");
   }
 
+  /** Folder with the messages that a model agent has exchanged with its provider. */
+  transcripts(sessionId: string): string {
+    return join(this.session(sessionId), "transcripts");
+  }
+
+  /** Messages of one turn of a model agent. */
+  transcript(sessionId: string, turnId: string): string {
+    return join(this.transcripts(sessionId), `${turnId}.jsonl`);
+  }
+
   /** List of the skills that the gateway has placed in the workspace. */
   placedSkills(sessionId: string): string {
     return join(this.session(sessionId), "skills.json");

@@ -4,7 +4,7 @@ import { bulkhead } from "cockatiel";
 import type { AgentCheck } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
-import { type AgentContext, AgentError } from "../../agents/runtime/agent-runtime.ts";
+import { type AgentContext, AgentError, NO_TRANSCRIPTS } from "../../agents/runtime/agent-runtime.ts";
 import { checkRuntime } from "../../agents/runtime/check-runtime.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
@@ -89,6 +89,7 @@ function contextOf(given: GivenContext): AgentContext {
     commandsChanged: ignore,
     activityStarted: ignore,
     memory: { read: async () => null, write: async () => undefined },
+    transcripts: NO_TRANSCRIPTS,
     conversation: { count: async () => 0, newest: async () => [], events: async () => [], cost: async () => null, file: async () => null },
     keepFile: async () => null,
     starting: ignore,

@@ -14,6 +14,7 @@ import { replaceFile } from "../../core/util/replace-file.ts";
 import { keepFileOfAgent } from "../../files/workspace/kept-files.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { AgentDriver, type AgentEnvironment } from "../agent/agent-driver.ts";
+import { transcriptFiles } from "../agent/transcript-files.ts";
 import type { Input } from "../state/session-machine.ts";
 import { OpenCalls, outcomeOf } from "./calls.ts";
 import { remoteHost } from "./client-calls.ts";
@@ -311,6 +312,7 @@ export class HostedSession {
       chosenSettings,
       signal,
       memory: { read: () => readFile(memory, "utf8").catch(nullIfMissing), write: (text) => replaceFile(memory, text) },
+      transcripts: transcriptFiles(layout, sessionId),
       conversation,
       keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, (message, error) => this.#warn(message, error)),
       warn: (message, detail) => this.#options.send({ type: "warn", sessionId, message, detail }),

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { type AgentContext, type AgentInstance, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
+import { type AgentContext, type AgentInstance, NO_PROVISIONS, NO_TRANSCRIPTS } from "../../runtime/agent-runtime.ts";
 import { AcpRuntime } from "../acp-runtime.ts";
 
 /** An entry of the gateway's log. */
@@ -47,6 +47,7 @@ export async function testContext(fields: Partial<AgentContext> = {}): Promise<{
         remembered = text;
       },
     },
+    transcripts: NO_TRANSCRIPTS,
     conversation: { count: async () => 0, newest: async () => [], events: async () => [], cost: async () => null, file: async () => null },
     mcpServers: [],
     host: () => null,

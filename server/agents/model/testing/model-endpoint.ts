@@ -2,13 +2,15 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { EnsembleAgent } from "../../../../generated/gateway/types.ts";
+import { anthropicViolation, chatViolation, type MessagesBody, signatureOf } from "./message-rules.ts";
 
 export type Api = Extract<EnsembleAgent["api"], "openai" | "anthropic" | "ensemble">;
 
 /** A step of an answer, the same for all protocols. */
 export type Step =
   | { readonly text: string }
-  | { readonly thought: string }
+  /** Only Anthropic redacts thinking. */
+  | { readonly thought: string; readonly isRedacted?: true }
   /** `input` is the JSON text. */
   | { readonly call: string; readonly name: string; readonly input: string }
   /** Waits for a promise. */
@@ -50,7 +52,7 @@ export interface ModelEndpointServer {
 }
 
 /**
- * Starts an endpoint on a free port of this machine.
+ * Starts an endpoint on a free port of this machine. It rejects requests that break the published rules of its provider.
  *
  * @param reply returns the answer to a request; `index` counts from 0
  */
@@ -70,7 +72,10 @@ export async function startModelEndpoint(
     const closed = new Promise<void>((resolve) => response.on("close", () => response.writableFinished || resolve()));
     const received = { path: request.url ?? "", headers: request.headers, body: JSON.parse(String(Buffer.concat(chunks))), closed };
     requests.push(received);
-    await send(response, WIRES[api], await reply(received, requests.length - 1));
+    const wire = WIRES[api];
+    const message = wire.violation?.(received.body);
+    const error = JSON.stringify({ type: "error", error: { type: "invalid_request_error", message } });
+    await send(response, wire, message === undefined ? await reply(received, requests.length - 1) : { status: 400, body: error }, received);
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -86,7 +91,7 @@ export async function startModelEndpoint(
   };
 }
 
-async function send(response: ServerResponse, wire: Wire, reply: Reply): Promise<void> {
+async function send(response: ServerResponse, wire: Wire, reply: Reply, request: ReceivedRequest): Promise<void> {
   const { status = 200, headers = {}, body = "", steps = [], pieceBytes } = reply;
   if (status !== 200) {
     response.writeHead(status, { "content-type": "application/json", ...headers }).end(body);
@@ -110,7 +115,7 @@ async function send(response: ServerResponse, wire: Wire, reply: Reply): Promise
     else if ("cut" in step) {
       response.destroy();
       return;
-    } else await write(wire.step(step, index));
+    } else await write(wire.step(step, index, request.body));
   }
   await write(wire.end(reply));
   response.end();
@@ -121,7 +126,9 @@ type Written = Exclude<Step, { until: unknown } | { cut: unknown }>;
 /** Writes answers in one protocol. */
 interface Wire {
   start(reply: Reply): string;
-  step(step: Written, index: number): string;
+  step(step: Written, index: number, body: MessagesBody): string;
+  /** Returns the reason for which the provider rejects a request; undefined if it accepts it. */
+  violation?(body: MessagesBody): string | undefined;
   end(reply: Reply): string;
 }
 
@@ -134,8 +141,14 @@ const chunk = (delta: object, more: object = {}) =>
 
 const openai: Wire = {
   start: () => chunk({ role: "assistant", content: "" }),
-  step(step, index) {
+  violation: chatViolation,
+  step(step, index, body) {
     if ("text" in step) return chunk({ content: step.text });
+    if ("thought" in step && body.model.startsWith("anthropic/")) {
+      const signature = signatureOf(body, step.thought);
+      const detail = { type: "reasoning.text", text: step.thought, signature, format: "anthropic-claude-v1", index };
+      return chunk({ reasoning: step.thought, reasoning_details: [detail] });
+    }
     if ("thought" in step) return chunk({ reasoning_content: step.thought });
     if ("error" in step) return event({ error: { message: step.error, type: step.type ?? "server_error" } });
     const { call: id, name, input } = step;
@@ -165,12 +178,14 @@ const anthropic: Wire = {
     const message = { id: "m", type: "message", role: "assistant", model: "m", content: [], stop_reason: null, stop_sequence: null, usage };
     return typed("message_start", { message });
   },
-  step(step, index) {
+  violation: anthropicViolation,
+  step(step, index, body) {
     if ("text" in step) return block(index, { type: "text", text: "" }, [{ type: "text_delta", text: step.text }]);
     if ("thought" in step) {
+      if (step.isRedacted) return block(index, { type: "redacted_thinking", data: signatureOf(body, "") }, []);
       const deltas = [
         { type: "thinking_delta", thinking: step.thought },
-        { type: "signature_delta", signature: "signed" },
+        { type: "signature_delta", signature: signatureOf(body, step.thought) },
       ];
       return block(index, { type: "thinking", thinking: "", signature: "" }, deltas);
     }

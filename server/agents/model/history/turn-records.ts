@@ -1,0 +1,63 @@
+import type { ModelMessage } from "ai";
+import { z } from "zod";
+import { isRecord } from "../../../core/util/is-record.ts";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
+import type { Transcript } from "../transcript.ts";
+
+/** Not parsed further, because that could drop or reorder fields. */
+const messages = z.array(z.custom<ModelMessage>((value) => isRecord(value) && "role" in value && "content" in value));
+/** Messages that begin turns: their index in `messages`, and the `seq` of their event. */
+const prompts = z.array(z.tuple([z.int(), z.int()]));
+
+const TurnRecord = z.discriminatedUnion("type", [
+  /** Always first. The conversation is that of the first `records` of a previous turn, followed by `messages`, which end with the prompt. */
+  z.object({ type: z.literal("start"), previous: z.object({ turnId: z.string(), records: z.int() }).nullable(), messages, prompts }),
+  /** The `id` of a call is that of its events in the log. */
+  z.object({ type: z.literal("answer"), messages, calls: z.array(z.object({ id: z.string(), providerId: z.string(), name: z.string() })) }),
+  z.object({ type: z.literal("results"), messages }),
+  /** An answer that the endpoint broke off, and the request to continue it. */
+  z.object({ type: z.literal("continuation"), messages }),
+  /** One for each `steered` event. */
+  z.object({ type: z.literal("guidance"), messages }),
+  /** Replaces the whole conversation. */
+  z.object({ type: z.literal("compaction"), messages, prompts }),
+  z.object({ type: z.literal("end") }),
+]);
+
+/** A line of the stored transcript of a turn. */
+export type TurnRecord = z.output<typeof TurnRecord>;
+
+/** Parses the transcript of a turn up to its first damaged line. Returns no records unless it begins with its start. Pure. */
+export function parseRecords(text: string): TurnRecord[] {
+  const records: TurnRecord[] = [];
+  for (const line of text.split("\n")) {
+    const { data } = TurnRecord.safeParse(parsedJson(line));
+    if (data === undefined) break;
+    records.push(data);
+  }
+  return records[0]?.type === "start" ? records : [];
+}
+
+/** Converts a conversation to the fields of a record. Pure. */
+export function recordFields({ messages, turns }: Transcript): { messages: ModelMessage[]; prompts: [number, number][] } {
+  const prompts = messages.flatMap((message, index): [number, number][] => {
+    const seq = turns.get(message);
+    return seq === undefined ? [] : [[index, seq]];
+  });
+  return { messages: [...messages], prompts };
+}
+
+/** Returns the conversation that records add up to. Pure. */
+export function replay(records: readonly TurnRecord[]): Transcript {
+  const compaction = records.findLastIndex(({ type }) => type === "compaction");
+  const current = records.slice(Math.max(0, compaction));
+  const turns = new Map<ModelMessage, number>();
+  for (const record of current) {
+    if (!("prompts" in record)) continue;
+    for (const [index, seq] of record.prompts) {
+      const message = record.messages[index];
+      if (message !== undefined) turns.set(message, seq);
+    }
+  }
+  return { messages: current.flatMap((record) => ("messages" in record ? record.messages : [])), turns };
+}
