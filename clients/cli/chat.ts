@@ -55,12 +55,16 @@ async function optionsOrUsage(): Promise<ChatOptions | number> {
 }
 
 async function enter(client: DiminuendoClient, options: ChatOptions): Promise<JoinedSession> {
-  const { sessionId, agentType, name, repository } = options;
-  if (sessionId !== null) return client.join(sessionId);
+  const { sessionId, agentType, name, repository, settings } = options;
+  if (sessionId !== null) {
+    if (settings !== undefined) await clientsOf(options).rest.sessionSettings.update({ sessionId, body: settings });
+    return client.join(sessionId);
+  }
   const { session } = await client.createSession({
     agentType: agentType ?? (await defaultAgent(clientsOf(options).rest)),
     ...(name === null ? {} : { name }),
     ...(repository === null ? {} : { repository }),
+    ...(settings === undefined ? {} : { settings }),
   });
   return client.join(session.id);
 }

@@ -10,6 +10,11 @@ test.each([
   [["--agent", "echo", "--name=A name"], {}, { ...DEFAULTS, agentType: "echo", name: "A name" }],
   [["--repository", "acme/website"], {}, { ...DEFAULTS, repository: { owner: "acme", name: "website" } }],
   [["--repository", "acme/website@fix/login"], {}, { ...DEFAULTS, repository: { owner: "acme", name: "website", ref: "fix/login" } }],
+  [
+    ["--mode", "plan", "--model", "large", "--option", "loud=true", "--option", "style=a=b"],
+    {},
+    { ...DEFAULTS, settings: { modeId: "plan", options: { model: "large", loud: true, style: "a=b" } } },
+  ],
   [[], { DIMINUENDO_URL: "http://e", DIMINUENDO_TOKEN: "e" }, { ...DEFAULTS, url: "http://e", token: "e" }],
   [
     ["--url", "http://h", "--token", "t"],
@@ -28,6 +33,7 @@ test.each([["--help"], ["-h"]])("%s asks for help", (arg) => {
 test.each([
   [["--unknown"], /--unknown/],
   [["stray"], /stray/],
+  [["--option", "loud"], /ID=VALUE/],
   [["--url"], /--url/],
   [["--session", "s", "--agent", "echo"], /--session/],
   [["--session", "s", "--name", "n"], /--session/],

@@ -1,4 +1,5 @@
-import type { RepositoryReference } from "#sdk";
+import type { RepositoryReference, SettingValues } from "#sdk";
+import { readSettings } from "./agent-settings.ts";
 import { gatewayOf, parseArguments, UsageError } from "./arguments.ts";
 import { CHAT_OPTIONS } from "./commands/chat.ts";
 import { readRepository } from "./repository.ts";
@@ -14,6 +15,8 @@ export interface ChatOptions {
   name: string | null;
   /** Repository of a new session; null for none. */
   repository: RepositoryReference | null;
+  /** Mode and options to give the agent; absent for none. */
+  settings?: SettingValues;
 }
 
 /**
@@ -34,5 +37,6 @@ export function readOptions(args: readonly string[], env: Readonly<Record<string
     agentType: values.agent ?? null,
     name: values.name ?? null,
     repository: values.repository === undefined ? null : readRepository(values.repository),
+    ...readSettings(values),
   };
 }

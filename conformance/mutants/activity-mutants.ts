@@ -62,6 +62,10 @@ export const ACTIVITY_MUTANTS: readonly Mutant[] = [
     (frame) =>
       frame["messageType"] === "set_mode" && frame["code"] === "INVALID_MESSAGE" ? changed(frame, { code: "INVALID_STATE" }) : frame,
   ),
+  onClientFrame(
+    { name: "first-settings-ignored", rule: "WS-AGENT-SETTINGS-3", about: "Ignores the settings of a new session." },
+    (frame) => (frame["type"] === "create_session" ? changed(frame, { settings: undefined }) : frame),
+  ),
   onServerFrame({ name: "default-name-kept", rule: "WS-NAME-1", about: "Does not name sessions after their first prompt." }, (frame) =>
     frame["type"] === "session_list" && Array.isArray(frame["sessions"])
       ? changed(frame, {
@@ -83,8 +87,17 @@ export const ACTIVITY_MUTANTS: readonly Mutant[] = [
   onBody({ name: "queue-list-reversed", rule: "REST-QUEUE-1", about: "Lists the last queued turn first." }, /\/queue$/, (body) =>
     Array.isArray(body["items"]) ? { ...body, items: body["items"].toReversed() } : body,
   ),
-  onBody({ name: "settings-without-modes", rule: "REST-AGENT-SETTINGS-1", about: "Omits the modes." }, /\/settings$/, (body) => ({
-    ...body,
-    modes: null,
-  })),
+  onBody(
+    { name: "offer-without-options", rule: "REST-AGENT-SETTINGS-2", about: "Omits the options that an agent offers." },
+    /\/agents\/[^/]+\/settings$/,
+    (body) => ({ ...body, options: [] }),
+  ),
+  onBody(
+    { name: "settings-without-modes", rule: "REST-AGENT-SETTINGS-1", about: "Omits the modes." },
+    /\/sessions\/[^/]+\/settings$/,
+    (body) => ({
+      ...body,
+      modes: null,
+    }),
+  ),
 ];

@@ -745,6 +745,12 @@ export interface AgentsListInput {
 
 export type AgentsListResult = { status: 200; body: AgentPage };
 
+export interface AgentsSettingsInput {
+  agentType: AgentType;
+}
+
+export type AgentsSettingsResult = { status: 200; body: AgentSettings };
+
 export interface AgentsCheckInput {
   agentType: AgentType;
 }
@@ -2461,6 +2467,12 @@ export interface UploadsOperations<Call> {
 export interface AgentsOperations<Call> {
   /** Lists the agents available for new sessions. */
   readonly list: (input: AgentsListInput, call: Call) => Promise<AgentsListResult>;
+
+  /**
+   * Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
+   * tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
+   */
+  readonly settings: (input: AgentsSettingsInput, call: Call) => Promise<AgentsSettingsResult>;
 
   /**
    * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the tenant. The

@@ -77,6 +77,7 @@ export declare const UploadsAppend_header: Validator;
 export declare const UploadsDelete_path: Validator;
 export declare const UploadsDelete_header: Validator;
 export declare const AgentsList_query: Validator;
+export declare const AgentsSettings_path: Validator;
 export declare const AgentsCheck_path: Validator;
 export declare const AgentSignInsRead_path: Validator;
 export declare const AgentSignInsSendCode_path: Validator;

@@ -48,6 +48,7 @@ export const PATHS = {
   "Uploads.append": "/api/v1/uploads/{uploadId}",
   "Uploads.delete": "/api/v1/uploads/{uploadId}",
   "Agents.list": "/api/v1/agents",
+  "Agents.settings": "/api/v1/agents/{agentType}/settings",
   "Agents.check": "/api/v1/agents/{agentType}/check",
   "AgentSignIns.start": "/api/v1/agent-sign-ins",
   "AgentSignIns.read": "/api/v1/agent-sign-ins/{signInId}",

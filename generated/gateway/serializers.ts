@@ -224,6 +224,7 @@ import type {
   SessionUnarchived,
   SessionUpdated,
   SessionUsage,
+  SettingValues,
   Settings,
   SettingsUpdated,
   SignInProvider,
@@ -713,6 +714,7 @@ export function serializeProject(value: Project): string {
   let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"description\":" + JSON.stringify(value.description) + ",\"metadata\":" + (JSON.stringify(value.metadata) ?? "null") + ",\"createdAt\":\"" + value.createdAt + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"updatedAt\":\"" + value.updatedAt + "\"";
   if (value.agentType !== undefined) json += ",\"agentType\":" + JSON.stringify(value.agentType);
   if (value.repository !== undefined) json += ",\"repository\":" + serializeRepositoryReference(value.repository);
+  if (value.settings !== undefined) json += ",\"settings\":" + serializeSettingValues(value.settings);
   return json + "}";
 }
 
@@ -1218,6 +1220,13 @@ export function serializeAgentAccount(value: AgentAccount): string {
   if (value.email !== undefined) json += ",\"email\":" + JSON.stringify(value.email);
   if (value.organization !== undefined) json += ",\"organization\":" + JSON.stringify(value.organization);
   return json + "}";
+}
+
+export function serializeSettingValues(value: SettingValues): string {
+  let json = "";
+  if (value.modeId !== undefined) json += ",\"modeId\":" + JSON.stringify(value.modeId);
+  if (value.options !== undefined) json += ",\"options\":" + (JSON.stringify(value.options) ?? "null");
+  return `{${json.slice(1)}}`;
 }
 
 export function serializeModelUsage(value: ModelUsage): string {
@@ -1926,6 +1935,8 @@ function logSettingsUpdated(value: LogBody<SettingsUpdated>, head: string): stri
   let json = "{\"type\":\"settings.updated\"" + head + ",\"modes\":" + (value.modes === null ? "null" : serializeSessionModes(value.modes)) + ",\"options\":" + `[${value.options.map(serializeSessionOption).join(",")}]`;
   if (value.account !== undefined) json += ",\"account\":" + serializeAgentAccount(value.account);
   if (value.userId !== undefined) json += ",\"userId\":" + JSON.stringify(value.userId);
+  if (value.chosen !== undefined) json += ",\"chosen\":" + serializeSettingValues(value.chosen);
+  if (value.isReset !== undefined) json += ",\"isReset\":" + value.isReset;
   return json + "}";
 }
 

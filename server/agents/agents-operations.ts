@@ -1,5 +1,5 @@
 import type * as rest from "../../generated/gateway/operations.ts";
-import type { Agent, AgentCheck } from "../../generated/gateway/types.ts";
+import type { Agent, AgentCheck, AgentSettings } from "../../generated/gateway/types.ts";
 import type { Membership } from "../core/request/membership.ts";
 import { listed, pageByKey } from "../core/request/paging.ts";
 import type { AgentCatalogue } from "./catalogue.ts";
@@ -13,6 +13,8 @@ export interface AgentsOperationsOptions {
   readonly catalogue: AgentCatalogue;
   /** Tests an agent for a member. */
   readonly check: (agentType: string, caller: Membership) => Promise<AgentCheck>;
+  /** Returns the modes and options that an agent offers to a member. */
+  readonly settings: (agentType: string, caller: Membership) => Promise<AgentSettings>;
   /** Whether a tenant has stored a credential. */
   readonly hasCredential: (tenantId: string, name: string) => Promise<boolean>;
 }
@@ -28,6 +30,10 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
   async list(request: rest.AgentsListInput, { membership: { tenantId } }: AgentsCall) {
     const page = pageByKey(request, this.#options.catalogue.list(), ({ agentType }) => agentType);
     return listed(page, (agent) => this.#withProblem(agent, tenantId));
+  }
+
+  async settings({ agentType }: rest.AgentsSettingsInput, { membership }: AgentsCall) {
+    return { status: 200, body: await this.#options.settings(agentType, membership) } as const;
   }
 
   async check({ agentType }: rest.AgentsCheckInput, { membership }: AgentsCall) {

@@ -1,4 +1,4 @@
-import type { Agent, AgentConfig, AgentPricing } from "../../generated/gateway/types.ts";
+import type { Agent, AgentConfig, AgentPricing, SettingValues } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { type AgentEnvironment, problemOf } from "./agent-problems.ts";
 import { type DrivenAgent, drivenAgent } from "./driven-agent.ts";
@@ -137,6 +137,11 @@ export class AgentCatalogue {
   /** Returns the price of a turn, or undefined if turns are free. */
   pricing(agentType: string): AgentPricing | undefined {
     return this.#entries.get(agentType)?.pricing;
+  }
+
+  /** Returns the default settings of an agent type, or undefined if its entry has none. */
+  settings(agentType: string): SettingValues | undefined {
+    return this.#entries.get(agentType)?.settings;
   }
 
   /** Returns the prices of all agent types that have one. */

@@ -1,9 +1,10 @@
+import type { SettingValues } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import type { SessionDriver } from "./agent/session-driver.ts";
 import { closingError } from "./closing-error.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionLoop } from "./session-loop.ts";
-import { checkMode, checkOption, inOptions, type OptionFields, type SettingsChange } from "./state/setting-checks.ts";
+import { checkMode, checkOption, inOptions, type OptionFields } from "./state/setting-checks.ts";
 
 /** Starts the agent of a session and changes its settings. */
 export class AgentControl {
@@ -44,7 +45,7 @@ export class AgentControl {
    * @throws GatewayError INVALID_MESSAGE for an unknown setting or an invalid value, AGENT_FAILED, UPSTREAM_TIMEOUT; otherwise as
    * `activate`
    */
-  async changeSettings({ modeId, options = {} }: SettingsChange, userId: string, fields: OptionFields = inOptions): Promise<void> {
+  async changeSettings({ modeId, options = {} }: SettingValues, userId: string, fields: OptionFields = inOptions): Promise<void> {
     const changed = Object.entries(options);
     if (modeId === undefined && changed.length === 0) return;
     await this.activate();

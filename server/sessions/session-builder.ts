@@ -12,12 +12,14 @@ import { FileVersions } from "../files/workspace/file-versions.ts";
 import { copyKeptFile, keepFileOfAgent } from "../files/workspace/kept-files.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { AgentEnvironment } from "./agent/agent-driver.ts";
-import { readChosenSettings, type Setting } from "./agent/chosen-settings.ts";
+import { NO_CHOICES, type WantedSetting, wantedSettings } from "./agent/chosen-settings.ts";
 import type { SettingsEventType } from "./agent/last-settings.ts";
 import type { Provisions } from "./agent/provisions.ts";
+import { readChoices } from "./agent/read-choices.ts";
 import { transcriptFiles } from "./agent/transcript-files.ts";
 import type { AttachmentStore } from "./attached-media.ts";
 import { EarlierConversation } from "./history/earlier-conversation.ts";
+import { upToDateQuery } from "./history/session-query.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionRecord } from "./session-record.ts";
@@ -89,7 +91,7 @@ export class SessionBuilder {
         pathOf: (hash) => storage.layout.blob(record.id, hash),
         prepareWorkspace: async (signal) => ({
           ...(await this.#prepareWorkspace(tenantId, record, files, signal, logger)),
-          chosenSettings: await this.#chosenSettings(runtime),
+          chosenSettings: await this.#chosenSettings(runtime, logger),
         }),
         warn: warningsTo(logger),
       },
@@ -108,12 +110,12 @@ export class SessionBuilder {
   }
 
   /** Rejects if the log cannot be read, so that the agent does not start with its defaults. */
-  async #chosenSettings({ lastSettings, record: { id: sessionId } }: SessionRuntime): Promise<Setting[]> {
-    const { storage } = this.#options;
+  async #chosenSettings({ lastSettings, record, log }: SessionRuntime, logger: Logger): Promise<WantedSetting[]> {
+    const { storage, catalogue } = this.#options;
     await lastSettings.load();
-    if (!lastSettings.mayBeLogged) return [];
-    await storage.applyWal({ sessionId });
-    return readChosenSettings((sql, params) => storage.query({ kind: "session", sessionId }, sql, params));
+    const until = { epoch: record.epoch, seq: log.committedSeq };
+    const choices = lastSettings.mayBeLogged ? await readChoices(storage, record.id, until, warningsTo(logger)) : NO_CHOICES;
+    return wantedSettings(choices, catalogue.settings(record.agentType));
   }
 
   #attachments(tenantId: string, sessionId: string, logger: Logger): AttachmentStore {
@@ -127,13 +129,8 @@ export class SessionBuilder {
   }
 
   async #findTurn(sessionId: string, clientTurnId: string): Promise<string | undefined> {
-    const { storage } = this.#options;
-    await storage.applyWal({ sessionId });
-    const [row] = await storage.query<{ turn_id: string }>(
-      { kind: "session", sessionId },
-      "SELECT turn_id FROM turns WHERE client_turn_id = ?",
-      [clientTurnId],
-    );
+    const query = await upToDateQuery(this.#options.storage, sessionId);
+    const [row] = await query<{ turn_id: string }>("SELECT turn_id FROM turns WHERE client_turn_id = ?", [clientTurnId]);
     return row?.turn_id;
   }
 

@@ -137,7 +137,7 @@ export class SessionDirectory {
   }
 
   /**
-   * Creates a session whose log starts with a copy of another session's log. If the gateway is killed meanwhile, the session is deleted when
+   * Creates a session whose log starts with events, for example a copy of another session's log. If the gateway is killed meanwhile, the session is deleted when
    * the tenant is opened.
    *
    * @param fill writes the log, updates the record and prepares the workspace; returns the turn that is open at the end of the copied

@@ -1,9 +1,10 @@
-import type { AgentType, RepositoryReference, SessionRepository } from "../../generated/gateway/types.ts";
+import type { AgentType, RepositoryReference, SessionRepository, SettingValues } from "../../generated/gateway/types.ts";
 
 /** Defaults of a project for its new sessions. */
 export interface SessionDefaults {
   readonly agentType?: AgentType;
   readonly repository?: RepositoryReference;
+  readonly settings?: SettingValues;
 }
 
 /** Repositories that sessions begin with. */

@@ -8,6 +8,7 @@ import { ActivityService } from "./activity-service.ts";
 import { AgentChecks } from "./agent/agent-checks.ts";
 import { AgentSignIns } from "./agent/agent-sign-ins.ts";
 import { AgentSignInsOperations } from "./agent/agent-sign-ins-operations.ts";
+import { OfferedSettings } from "./agent/offered-settings.ts";
 import { EventStreams } from "./event-streams.ts";
 import { HistoryService } from "./history/history-service.ts";
 import { type BackgroundSessions, backgroundSessions } from "./owners/background-sessions.ts";
@@ -80,6 +81,7 @@ export function sessionsModule(
   const forker = new SessionForker({ storage, directory, sessions, history });
   const checks = new AgentChecks({ catalogue, provisions, layout, now });
   const signIns = new AgentSignIns({ catalogue, layout, gateways, now });
+  const offered = new OfferedSettings({ catalogue, checks, release: (sessionId) => podium?.records.releaseSession(sessionId), now });
   return {
     ...parts,
     sessions,
@@ -96,7 +98,8 @@ export function sessionsModule(
       agentSignIns: new AgentSignInsOperations({ signIns, platform, now }),
       agents: new AgentsOperations({
         catalogue,
-        check: (agentType, caller) => checks.check(agentType, caller),
+        check: (agentType, caller) => offered.check(agentType, caller),
+        settings: (agentType, caller) => offered.read(agentType, caller),
         // Without the configuration store, nothing is known to be missing.
         hasCredential: async (tenantId, name) => (await credentials.read(tenantId, name).catch(() => undefined)) !== null,
       }),

@@ -8,6 +8,7 @@ import type {
   UnarchiveSessionReceived,
 } from "../../generated/gateway/handlers.ts";
 import {
+  type DurableEventBody,
   serializeSessionArchived,
   serializeSessionCreated,
   serializeSessionDeleted,
@@ -28,12 +29,14 @@ import type { Storage } from "../core/storage/storage.ts";
 import { SerialQueue } from "../core/util/serial-queue.ts";
 import type { ActivityFeed } from "./activity/activity-feed.ts";
 import { changeEntry, creationEntry } from "./audited-session.ts";
+import { initialSettingsEvents } from "./initial-settings.ts";
 import type { Broadcaster } from "./log/broadcaster.ts";
+import type { SessionLog } from "./log/session-log.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 import { committedSession, type SessionList } from "./session-list.ts";
 import { sessionNotFound } from "./session-not-found.ts";
-import { applyChange, type SessionChange, type SessionRecord, toSession } from "./session-record.ts";
+import { applyChange, type NewSession, type SessionChange, type SessionRecord, toSession } from "./session-record.ts";
 import type { SessionDefaults, SessionRepositories } from "./session-repositories.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { readSession, replaceName, setSessionFields, updateSession } from "./session-store.ts";
@@ -90,7 +93,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
    * @param also returns further statements of the same transaction
    */
   async createSession(
-    { name, projectId, metadata, ...given }: CreateSessionReceived,
+    { name, projectId, metadata, settings, ...given }: CreateSessionReceived,
     call: SessionCall,
     cwd?: string,
     also: AlsoStore = () => [],
@@ -105,11 +108,24 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const repository = reference == null ? null : await repositories.find(tenantId, reference);
     const about = { name, projectId: projectId ?? null, metadata: metadata ?? {}, cwd: cwd ?? null };
     const session = { agentType, repository, ...about, createdBy: userId };
-    const runtime = await this.#options.sessions.create(tenantId, session, (record) => [
-      creationEntry(call.origin, record),
-      ...also(record),
-    ]);
+    const runtime = await this.#create(call, session, initialSettingsEvents({ agentType, settings, userId }, defaults), also);
     return { session: await this.announceCreation(call, runtime) };
+  }
+
+  /** Creates a session together with the first events of its log, so that a crash cannot leave it without them. */
+  #create(call: SessionCall, session: NewSession, events: readonly DurableEventBody[], also: AlsoStore): Promise<SessionRuntime> {
+    const { sessions, storage } = this.#options;
+    const { tenantId } = call.membership;
+    const audit: AlsoStore = (record) => [creationEntry(call.origin, record)];
+    if (events.length === 0) return sessions.create(tenantId, session, (record) => [...audit(record), ...also(record)]);
+    const fill = async (record: SessionRecord, log: SessionLog) => {
+      for (const event of events) record.updatedAt = log.append(event).ts;
+      record.lastSeq = log.lastSeq;
+      await log.whenPersisted();
+      await storage.applyWal({ sessionId: record.id });
+      return null;
+    };
+    return sessions.createFrom(tenantId, session, audit, fill, also);
   }
 
   /** Announces a new session to the other connections of the tenant, and begins to clone its repository. */

@@ -62,10 +62,14 @@ test("modes and options are changed on both surfaces, and everyone in the sessio
 });
 
 test.each([
-  [{ type: "set_mode", modeId: "none" }, "/modeId", 'The agent has no mode "none".'],
-  [{ type: "set_option", optionId: "none", value: true }, "/optionId", 'The agent has no option "none".'],
+  [{ type: "set_mode", modeId: "none" }, "/modeId", 'The agent has no mode "none". It offers: ask, auto, plan.'],
+  [{ type: "set_option", optionId: "none", value: true }, "/optionId", 'The agent has no option "none". Its options are: model, loud.'],
   [{ type: "set_option", optionId: "loud", value: "true" }, "/value", 'The option "loud" must be true or false.'],
-  [{ type: "set_option", optionId: "model", value: "huge" }, "/value", 'The option "model" must be one of its choices.'],
+  [
+    { type: "set_option", optionId: "model", value: "huge" },
+    "/value",
+    'The option "model" must be one of its choices. It offers: small, large.',
+  ],
 ])("what the agent does not offer is rejected: %j", async (fields, path, message) => {
   const { client, sessionId } = await start();
   const error = await client.request({ ...fields, sessionId }, "error");

@@ -81,6 +81,9 @@ model AgentEntry<Runtime extends string> {
   @pattern("^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$")
   skillsFolder?: string;
 
+  /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
+  settings?: SettingValues;
+
   /** Price of the agent's turns. Without it they are free. */
   pricing?: AgentPricing;
 

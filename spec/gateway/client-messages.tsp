@@ -94,6 +94,13 @@ model CreateSession {
    */
   repository?: RepositoryReference | null;
 
+  /**
+   * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
+   * agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
+   */
+  @maxJsonBytes(16384)
+  settings?: SettingValues;
+
   /** Custom data of the client. The gateway only stores it. */
   @maxJsonBytes(16384)
   metadata?: Record<unknown>;

@@ -21,6 +21,17 @@ model AgentAccount {
   organization?: string;
 }
 
+/** Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. */
+model SettingValues {
+  /** ID of the mode. */
+  @minLength(1)
+  @maxLength(256)
+  modeId?: string;
+
+  /** Values of options by option ID, for example `model`. */
+  options?: Record<OptionValue | boolean>;
+}
+
 /** Modes, options and commands of a session's agent, as it last reported them. */
 model AgentSettings {
   /** Available modes and the current one; null if the agent has no modes or has not reported any yet. */

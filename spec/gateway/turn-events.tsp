@@ -490,7 +490,7 @@ model CommandsUpdated {
 model SettingsUpdated {
   ...SessionEvent<"settings.updated">;
 
-  /** Available modes and the current one; null if the agent has no modes. */
+  /** Available modes and the current one; null if the agent has no modes or has not reported any yet. */
   modes: SessionModes | null;
 
   /** All options with their current values. */
@@ -499,8 +499,17 @@ model SettingsUpdated {
   /** Sign-in state. Absent if the agent reports none. */
   account?: AgentAccount;
 
-  /** User who made the change. Absent if the agent made it. */
+  /** User who made the change. Absent if the agent made it, or if it is the default of a project. */
   userId?: UserId;
+
+  /**
+   * Values that were chosen with this event, also if the agent had them before. The log of a session that is created with settings begins
+   * with such an event, before the agent has reported any.
+   */
+  chosen?: SettingValues;
+
+  /** True if the user has discarded all values that were chosen before. */
+  isReset?: boolean;
 }
 
 /** Usage of the turn so far. */

@@ -10,6 +10,9 @@ enum SettingsRules {
 
   /** A change to a mode, option or value that the agent does not offer fails with `INVALID_MESSAGE`, and changes nothing. */
   `WS-AGENT-SETTINGS-2`,
+
+  /** The agent has the `settings` of `create_session` before its first turn. If it does not offer one of them, the turn fails. */
+  `WS-AGENT-SETTINGS-3`,
 }
 
 /** The same over HTTP. */
@@ -17,4 +20,7 @@ enum SettingsRules {
 enum RestSettingsRules {
   /** `GET` and `PATCH` of `/api/v1/sessions/{sessionId}/settings` read and change the settings of the agent. */
   `REST-AGENT-SETTINGS-1`,
+
+  /** `GET /api/v1/agents/{agentType}/settings` returns the modes and options that an agent offers, without a session. */
+  `REST-AGENT-SETTINGS-2`,
 }

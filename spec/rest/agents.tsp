@@ -38,6 +38,17 @@ interface Agents {
   list(...PageRequest): AgentPage | Problem;
 
   /**
+   * Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
+   * tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
+   */
+  @get
+  @route("/{agentType}/settings")
+  @expensive
+  @permission(Permission.sessionCreate)
+  @raises(ErrorCode.AGENT_NOT_FOUND, ErrorCode.AGENT_UNAVAILABLE)
+  settings(@path agentType: AgentType): AgentSettings | Problem;
+
+  /**
    * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the tenant. The
    * provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
    */

@@ -28,6 +28,9 @@ model Project {
   /** Repository of new sessions, unless they name another one. */
   repository?: RepositoryReference;
 
+  /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. */
+  settings?: SettingValues;
+
   /** Creation time. */
   createdAt: Instant;
 
@@ -58,6 +61,10 @@ model NewProject {
 
   /** Repository of new sessions, unless they name another one. */
   repository?: RepositoryReference;
+
+  /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. */
+  @maxJsonBytes(16384)
+  settings?: SettingValues;
 }
 
 /** Request body for changing a project. Omitted fields stay unchanged. */
@@ -77,6 +84,10 @@ model ProjectPatch {
 
   /** New repository of new sessions; null for none. */
   repository?: RepositoryReference | null;
+
+  /** New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole. */
+  @maxJsonBytes(16384)
+  settings?: SettingValues | null;
 }
 
 @route("/api/v1/projects")

@@ -13,6 +13,12 @@ model AgentSettingsPatch {
 
   /** New values of options, by option ID. */
   options?: Record<OptionValue | boolean>;
+
+  /**
+   * True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
+   * applied. Fails with `TURN_IN_PROGRESS` while a turn is running or queued.
+   */
+  reset?: boolean;
 }
 
 @route("/api/v1/sessions/{sessionId}/settings")
@@ -34,7 +40,7 @@ interface SessionSettings {
   @sessionScoped
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED,
-    ErrorCode.INVALID_STATE, ErrorCode.AGENT_UNAVAILABLE, ErrorCode.AGENT_FAILED, ErrorCode.UPSTREAM_TIMEOUT
+    ErrorCode.INVALID_STATE, ErrorCode.TURN_IN_PROGRESS, ErrorCode.AGENT_UNAVAILABLE, ErrorCode.AGENT_FAILED, ErrorCode.UPSTREAM_TIMEOUT
   )
   update(@path sessionId: SessionId, @body body: AgentSettingsPatch): AgentSettings | Problem;
 }

@@ -6,6 +6,7 @@ import { collect } from "../collect.ts";
 import { CommandError, command } from "../command.ts";
 import { EXIT } from "../exit-codes.ts";
 import { print } from "../output.ts";
+import { settingsTable } from "../settings-table.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
 
@@ -51,6 +52,18 @@ export const COMMANDS = [
       if (signIn.status === "failed") throw new CommandError(oneLine(signIn.message ?? "The sign-in failed.", MESSAGE_LENGTH));
       if (signIn.status !== "complete") return { json: signIn, note: "The sign-in was cancelled.", exitCode: EXIT.interrupted };
       return { json: signIn, note: `Signed in. Test the agent with: diminuendo agents check ${agentType}` };
+    },
+  }),
+  command({
+    name: "agents settings",
+    about: "list the modes, models and options that an agent offers",
+    details: "Starts the agent, and sends it no prompt. VALUE is the default of a new session.",
+    example: "diminuendo agents settings coding-agent",
+    arguments: [{ name: "AGENT" }],
+    options: COMMON,
+    async run({ args: [agentType], rest }) {
+      const { body } = await rest.agents.settings({ agentType });
+      return { json: body, text: settingsTable(body) };
     },
   }),
   command({

@@ -1,3 +1,4 @@
+import { SETTING_OPTIONS } from "../agent-settings.ts";
 import { GATEWAY_OPTIONS, HELP_OPTION, type Options } from "../arguments.ts";
 import { command } from "../command.ts";
 import { REPOSITORY_OPTION } from "../shared-options.ts";
@@ -12,6 +13,7 @@ export const CHAT_OPTIONS = {
   },
   name: { type: "string", value: "NAME", about: "name of the new session" },
   repository: REPOSITORY_OPTION,
+  ...SETTING_OPTIONS,
   ...HELP_OPTION,
 } as const satisfies Options;
 

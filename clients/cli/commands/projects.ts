@@ -1,8 +1,10 @@
 import type { Project } from "#sdk";
+import { readSettings, SETTING_OPTIONS } from "../agent-settings.ts";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { listing } from "../output.ts";
 import { readRepository } from "../repository.ts";
+import { valuesTable } from "../settings-table.ts";
 import { COMMON, REPOSITORY_OPTION } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
 
@@ -29,6 +31,7 @@ export const COMMANDS = [
       description: { type: "string", value: "TEXT", about: "purpose of the project" },
       agent: { type: "string", value: "TYPE", about: "agent of the project's new sessions (default: that of the gateway)" },
       repository: { ...REPOSITORY_OPTION, about: "repository of GitHub that these sessions begin with, optionally with a branch or tag" },
+      ...SETTING_OPTIONS,
       ...COMMON,
     },
     /** Creates a project, and prints its ID for use in scripts. */
@@ -40,9 +43,28 @@ export const COMMANDS = [
           ...(description === undefined ? {} : { description }),
           ...(agentType === undefined ? {} : { agentType }),
           ...(repository === undefined ? {} : { repository: readRepository(repository) }),
+          ...readSettings(options),
         },
       });
       return { json: project, text: project.id };
+    },
+  }),
+  command({
+    name: "projects settings",
+    about: "show or change the mode, model and options of a project's new sessions",
+    example: "diminuendo projects settings $ID --mode auto",
+    arguments: [{ name: "PROJECT" }],
+    options: { ...SETTING_OPTIONS, reset: { type: "boolean", about: "first discard all values" }, ...COMMON },
+    async run({ args: [projectId], options, rest }) {
+      const { settings: given } = readSettings(options);
+      let { body: project } = await rest.projects.read({ projectId });
+      if (given !== undefined || options.reset) {
+        const kept = options.reset ? undefined : project.settings;
+        const settings = given === undefined ? null : { ...kept, ...given, options: { ...kept?.options, ...given.options } };
+        project = (await rest.projects.update({ projectId, body: { settings } })).body;
+      }
+      const { settings } = project;
+      return settings === undefined ? { json: {}, note: "The project has no settings." } : { json: settings, text: valuesTable(settings) };
     },
   }),
 ];

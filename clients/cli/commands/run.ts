@@ -1,26 +1,18 @@
 import { text as textOf } from "node:stream/consumers";
-import type { Attachment, DiminuendoClient, RestClient } from "#sdk";
+import type { Attachment, RestClient } from "#sdk";
+import { readSettings } from "../agent-settings.ts";
 import { type Options, UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
-import type { OptionValues } from "../command-line.ts";
-import { defaultAgent } from "../default-agent.ts";
 import { type LocalFile, localFile, uploadLocalFile } from "../local-file.ts";
-import { readRepository } from "../repository.ts";
-import { COMMON, REPOSITORY_OPTION } from "../shared-options.ts";
+import { NEW_SESSION_OPTIONS, newSession } from "../new-session.ts";
+import { COMMON } from "../shared-options.ts";
 
 /** Time without a connection after which the command gives up, in ms. */
 const RECONNECT_TIMEOUT_MS = 60_000;
 
 const RUN_OPTIONS = {
   session: { type: "string", value: "ID", about: "run the turn in this session (default: create a session)", isSession: true },
-  agent: {
-    type: "string",
-    value: "TYPE",
-    about: "agent of the new session, as listed by diminuendo agents (default: that of the gateway)",
-  },
-  name: { type: "string", value: "NAME", about: "name of the new session" },
-  project: { type: "string", value: "ID", about: "project of the new session, whose agent and repository are the defaults" },
-  repository: REPOSITORY_OPTION,
+  ...NEW_SESSION_OPTIONS,
   attach: { type: "string", value: "FILE", about: "send this file with the prompt; repeat it for several", multiple: true },
   approve: { type: "boolean", about: "grant all permissions that the agent requests (default: reject them)" },
   ...COMMON,
@@ -45,13 +37,15 @@ export const COMMANDS = [
       ) {
         throw new UsageError("--agent, --name, --project and --repository apply only to new sessions. Omit them with --session.");
       }
+      const { settings } = readSettings(options);
       const isPiped = given === "-" || (given === "" && !process.stdin.isTTY);
       const prompt = isPiped ? await textOf(process.stdin) : given;
       if (prompt.trim() === "") throw new UsageError("The prompt is empty.");
       const [{ ScriptedTurn }, { unreachableFor }] = await Promise.all([import("./scripted-turn.ts"), import("../connection.ts")]);
       return withSocket(async (client) => {
         const attachments = await upload(rest, options.attach);
-        const session = await client.join(sessionId ?? (await createSession(client, rest, options)));
+        if (sessionId !== undefined && settings !== undefined) await rest.sessionSettings.update({ sessionId, body: settings });
+        const session = await client.join(sessionId ?? (await client.createSession(await newSession(rest, options))).session.id);
         const turn = new ScriptedTurn(client, session, { isJson: options.json, approves: options.approve });
         const exitCode = await Promise.race([
           turn.play(prompt, attachments.length === 0 ? {} : { attachments }),
@@ -62,18 +56,6 @@ export const COMMANDS = [
     },
   }),
 ];
-
-/** Creates the session that the options describe, and returns its ID. */
-async function createSession(client: DiminuendoClient, rest: RestClient, options: OptionValues<typeof RUN_OPTIONS>): Promise<string> {
-  const { name, project: projectId, repository } = options;
-  const { session } = await client.createSession({
-    agentType: options.agent ?? (await defaultAgent(rest, projectId)),
-    ...(name === undefined ? {} : { name }),
-    ...(projectId === undefined ? {} : { projectId }),
-    ...(repository === undefined ? {} : { repository: readRepository(repository) }),
-  });
-  return session.id;
-}
 
 /** Uploads the files to send with the prompt. @throws UsageError */
 async function upload(rest: RestClient, paths: readonly string[]): Promise<Attachment[]> {

@@ -3,11 +3,14 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
 import type { Session } from "#sdk";
+import { readSettings, SETTING_OPTIONS } from "../agent-settings.ts";
 import { command } from "../command.ts";
 import { isConfirmed } from "../confirmation.ts";
 import { EXIT } from "../exit-codes.ts";
 import { history } from "../listings.ts";
+import { NEW_SESSION_OPTIONS, newSession } from "../new-session.ts";
 import { columns, printBody, styleOf } from "../output.ts";
+import { settingsTable } from "../settings-table.ts";
 import { COMMON, OUTPUT_OPTION, SESSION } from "../shared-options.ts";
 import { harmless, oneLine } from "../style.ts";
 
@@ -41,6 +44,35 @@ export const COMMANDS = [
       if (found.length === 0)
         return { json: found, note: query === undefined ? "No sessions. Create one with: diminuendo chat" : "No session found." };
       return { json: found, text: table(found, process.stdout.columns) };
+    },
+  }),
+  command({
+    name: "sessions create",
+    about: "create a session, and print its ID",
+    example: "diminuendo sessions create --agent coding-agent --mode auto",
+    details: "Send it a prompt with: diminuendo run --session ID",
+    options: { ...NEW_SESSION_OPTIONS, ...COMMON },
+    async run({ options, rest }) {
+      const { body: session } = await rest.sessions.create({ body: await newSession(rest, options) });
+      return { json: session, text: session.id };
+    },
+  }),
+  command({
+    name: "sessions settings",
+    about: "show or change the mode, model and options of a session",
+    example: "diminuendo sessions settings $ID",
+    arguments: [SESSION],
+    options: {
+      ...SETTING_OPTIONS,
+      reset: { type: "boolean", about: "first discard all chosen values, and restart the agent without them" },
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options, rest }) {
+      const body = { ...readSettings(options).settings, ...(options.reset ? { reset: true } : {}) };
+      const { body: settings } = await (Object.keys(body).length === 0
+        ? rest.sessionSettings.read({ sessionId })
+        : rest.sessionSettings.update({ sessionId, body }));
+      return { json: settings, text: settingsTable(settings) };
     },
   }),
   command({

@@ -25,3 +25,14 @@ test("a session of a project has the project's agent, else the gateway's default
     ]),
   );
 });
+
+test("settings are listed for an agent, and chosen for a project and a session", async () => {
+  const { url } = await gatewayOfTest();
+  const run = async (...args: string[]) => (await new CommandProcess([...args, "--url", url]).result).output.trim();
+  const [offered, id] = await Promise.all([run("agents", "settings", "coding-agent"), run("projects", "create", "Site", "--mode", "auto")]);
+  expect(offered).toMatch(/^mode +ask +ask, auto$/m);
+  expect(await run("projects", "settings", id, "--option", "comment=false")).toMatch(/^mode +auto\ncomment +false$/m);
+  const sessionId = await run("sessions", "create", "--project", id, "--option", "greeting=good-day");
+  const changed = await run("sessions", "settings", sessionId, "--option", "comment=true");
+  expect(changed).toMatch(/^mode +auto .*\ngreeting +good-day .*\ncomment +true /m);
+});

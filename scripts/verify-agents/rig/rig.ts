@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { DiminuendoClient, RestClient } from "../../../clients/typescript/src/index.ts";
+import { type AgentSettings, DiminuendoClient, RestClient, type SettingValues } from "../../../clients/typescript/src/index.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { GatewayProcess } from "../../../server/test/fixtures/gateway-process.ts";
 import { API_KEY } from "../model/model-api.ts";
@@ -82,6 +82,13 @@ export class Rig {
     await mkdir(session.workspace, { recursive: true });
     if (this.#setup.askingMode !== undefined) await this.client.setMode({ sessionId: id, modeId: this.#setup.askingMode });
     return session;
+  }
+
+  /** Creates a session with values that a function chooses among the settings on offer. */
+  async createSessionWith(choose: (offered: AgentSettings) => SettingValues): Promise<ScriptedSession> {
+    const agentType = this.#agent;
+    const { body } = await new RestClient({ url: this.gateway.url }).agents.settings({ agentType });
+    return this.#join((await this.client.createSession({ agentType, settings: choose(body) })).session.id);
   }
 
   async fork({ id }: ScriptedSession): Promise<ScriptedSession> {

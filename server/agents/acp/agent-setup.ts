@@ -3,6 +3,7 @@ import type { AgentAccount, SessionModes, SessionOption } from "../../../generat
 import { isRecord } from "../../core/util/is-record.ts";
 import { type KnownAgent, knownAgentNamed } from "../known-agents.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
+import { modeOptionOf } from "../runtime/agent-settings.ts";
 import { type Fields, textField } from "./json-fields.ts";
 import { commandsOf, modelOptionOf, modesOf, optionsOf } from "./settings-mapper.ts";
 
@@ -100,7 +101,7 @@ export class AgentSetup {
 
   /** The option that repeats the modes. Agents report a change of only one of the two. */
   get #modeOption(): SessionOption | undefined {
-    return this.#options.find(({ category, choices }) => category === "mode" && choices?.every(({ value }) => this.#hasMode(value)));
+    return modeOptionOf({ modes: this.#modes, options: this.#options });
   }
 
   #hasMode(modeId: unknown): modeId is string {

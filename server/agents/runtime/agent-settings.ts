@@ -8,3 +8,9 @@ export interface AgentSettings {
   /** Sign-in state. Absent if the agent reports none. */
   readonly account?: AgentAccount;
 }
+
+/** Returns the option that repeats an agent's modes or, if it has none, takes their place. */
+export function modeOptionOf({ modes, options }: AgentSettings): SessionOption | undefined {
+  const isMode = (value: string) => modes === null || modes.available.some(({ modeId }) => modeId === value);
+  return options.find(({ category, choices }) => category === "mode" && choices?.every(({ value }) => isMode(value)));
+}

@@ -46,6 +46,8 @@ export class ScriptedAgents {
   onSet: (context: AgentContext, setting: string, value: string | boolean) => Promise<void> = async (context, setting, value) => {
     if (setting === "mode") context.settingsChanged(scriptedSettings(String(value)));
   };
+  /** Settings that an agent reports when it starts. */
+  firstSettings: AgentSettings | undefined;
   #newest: ScriptedInstance | undefined;
   #failsToStart = false;
   #gate: Promise<void> = Promise.resolve();
@@ -76,6 +78,12 @@ export class ScriptedAgents {
     return turn({ ignoresCancel: options.ignoresCancel ?? false });
   }
 
+  /** Makes the agent that was started last begin to work without a prompt. */
+  becomeActive(): void {
+    if (this.#newest !== undefined) this.#newest.isActive = true;
+    this.context?.activityStarted();
+  }
+
   /** Crashes the agent that was started last. */
   crash(): void {
     this.#newest?.end({ code: "AGENT_FAILED", message: "The agent crashed." });
@@ -100,6 +108,7 @@ export class ScriptedAgents {
       throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent is not there." });
     }
     this.started++;
+    if (this.firstSettings !== undefined) context.settingsChanged(this.firstSettings);
     const onTurn = (turn: (options: { ignoresCancel: boolean }) => ScriptedTurn) => {
       const waiting = this.#waiting.shift();
       if (waiting === undefined) this.#turns.push(turn);
@@ -143,6 +152,7 @@ class ScriptedCatalogue extends AgentCatalogue {
 }
 
 class ScriptedInstance implements AgentInstance {
+  isActive = false;
   readonly exited: Promise<TurnFailure | null>;
   readonly end: (failure: TurnFailure | null) => void;
   readonly #onTurn: (turn: (options: { ignoresCancel: boolean }) => ScriptedTurn) => void;

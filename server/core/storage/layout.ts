@@ -157,6 +157,11 @@ export class Layout {
     return join(this.transcripts(sessionId), `${turnId}.jsonl`);
   }
 
+  /** Cache of the settings that were chosen in the log of a session. */
+  settingsCheckpoint(sessionId: string): string {
+    return join(this.session(sessionId), "settings-checkpoint.json");
+  }
+
   /** List of the skills that the gateway has placed in the workspace. */
   placedSkills(sessionId: string): string {
     return join(this.session(sessionId), "skills.json");

@@ -131,6 +131,9 @@ function entryOf(event: DurableEvent): EventEntry | null {
   }
 }
 
-function settingsOf({ modes, options }: Extract<DurableEvent, { type: "settings.updated" }>): Record<string, unknown> {
-  return { modeId: modes?.currentModeId ?? null, options: Object.fromEntries(options.map(({ optionId, value }) => [optionId, value])) };
+/** A session that is created with settings has only the chosen ones. */
+function settingsOf({ modes, options, chosen, isReset }: Extract<DurableEvent, { type: "settings.updated" }>): Record<string, unknown> {
+  if (isReset) return { modeId: null, options: {} };
+  const values = Object.fromEntries(options.map(({ optionId, value }) => [optionId, value]));
+  return { modeId: modes?.currentModeId ?? chosen?.modeId ?? null, options: { ...chosen?.options, ...values } };
 }

@@ -4,7 +4,8 @@ import { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { toScaled } from "../../core/util/decimal.ts";
-import { type Query, readTextParts } from "../../sessions/history/history.ts";
+import { readTextParts } from "../../sessions/history/history.ts";
+import { upToDateQuery } from "../../sessions/history/session-query.ts";
 import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
 import { stopTurn } from "../../sessions/owners/background-sessions.ts";
 import type { SessionRuntime } from "../../sessions/session-runtime.ts";
@@ -103,9 +104,7 @@ async function endOf(
 
 /** Returns the answer of a turn, with an empty line between the texts around a tool call; undefined if it needs none. */
 async function readSeparatedText(storage: LocalTurnOptions["storage"], sessionId: string, endSeq: number): Promise<string | undefined> {
-  await storage.applyWal({ sessionId });
-  const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
-  return separate(await readTextParts(query, endSeq));
+  return separate(await readTextParts(await upToDateQuery(storage, sessionId), endSeq));
 }
 
 function resultOf(end: TurnEnd): Omit<AgentTurnResult, "sessionId" | "turnId"> {

@@ -41,14 +41,19 @@ export class AgentChecks {
   /**
    * Starts an agent, as for a new session of the caller, tests it, and shuts it down again.
    *
+   * @param test replaces the runtime's own test
    * @throws GatewayError AGENT_NOT_FOUND
    */
-  async check(agentType: string, caller: Pick<Membership, "tenantId" | "userId">): Promise<AgentCheck> {
+  async check(agentType: string, caller: Pick<Membership, "tenantId" | "userId">, test = checkRuntime): Promise<AgentCheck> {
     this.#options.catalogue.check(agentType);
-    return this.#queue.execute(() => this.#check(agentType, caller));
+    return this.#queue.execute(() => this.#check(agentType, caller, test));
   }
 
-  async #check(agentType: string, { tenantId, userId }: Pick<Membership, "tenantId" | "userId">): Promise<AgentCheck> {
+  async #check(
+    agentType: string,
+    { tenantId, userId }: Pick<Membership, "tenantId" | "userId">,
+    test: typeof checkRuntime,
+  ): Promise<AgentCheck> {
     const { catalogue, provisions, layout, now, timeoutMs = CHECK_MS } = this.#options;
     const startedAt = performance.now();
     const duration = () => ({ durationMs: Math.round(performance.now() - startedAt) });
@@ -66,7 +71,7 @@ export class AgentChecks {
       secrets = new SecretValues(provided.secrets);
       const { runtime } = catalogue.driven(agentType);
       const context = contextOf({ sessionId: session.id, provisions: provided, workspace, signal, settingsChanged });
-      await untilAborted(checkRuntime(runtime, context), signal, () => notReady(timeoutMs));
+      await untilAborted(test(runtime, context), signal, () => notReady(timeoutMs));
       return { ready: true, ...reported, ...duration() };
     } catch (error) {
       return { ready: false, ...secrets.removeFrom(failureOf(error, "AGENT_UNAVAILABLE")), ...reported, ...duration() };

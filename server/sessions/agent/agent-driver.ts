@@ -15,7 +15,7 @@ import type { Input } from "../state/session-machine.ts";
 import type { SessionState } from "../state/session-state.ts";
 import { failureOf } from "./agent-failure.ts";
 import { AgentProfile, type RequestedChange } from "./agent-profile.ts";
-import type { Setting } from "./chosen-settings.ts";
+import type { WantedSetting } from "./chosen-settings.ts";
 import { DrivenTurn, type OutputLog } from "./driven-turn.ts";
 import { redactedContext } from "./redacted-context.ts";
 import { awaitChange, SettingsRestorer } from "./settings-restorer.ts";
@@ -32,7 +32,7 @@ export type AgentEnvironment = Omit<
   "mcpServers" | "host" | "starting" | "settingsChanged" | "commandsChanged" | "activityStarted"
 > & {
   /** Settings to apply before the first turn. None by default. */
-  readonly chosenSettings?: readonly Setting[] | undefined;
+  readonly chosenSettings?: readonly WantedSetting[] | undefined;
 };
 
 export interface AgentDriverOptions {
@@ -147,9 +147,12 @@ export class AgentDriver {
     this.#turn = turn;
     this.#captureStop = new AbortController();
     this.#silence = silence;
+    const blocked = this.#restorer?.failure ?? null;
+    // An agent that works by itself without its settings is shut down.
+    if (blocked !== null && startedBy === "agent") return this.#fail(turn, blocked);
     let outcome: TurnOutcome;
     try {
-      if (startedBy !== "agent") this.#restorer?.assertRestored();
+      if (blocked !== null) throw new AgentError(blocked, { isSafe: true });
       const playing =
         startedBy === "agent"
           ? runUnprompted(instance, turn)
@@ -205,15 +208,12 @@ export class AgentDriver {
    * @throws GatewayError AGENT_UNAVAILABLE, AGENT_FAILED, UPSTREAM_TIMEOUT
    */
   setMode(modeId: string, userId: string): Promise<void> {
-    const isDone: RequestedChange["isDone"] = ({ modes }) => modes?.currentModeId === modeId;
-    return this.#change(null, { userId, isDone }, (instance) => instance.setMode?.(modeId));
+    return this.#change({ optionId: null, value: modeId, userId }, (instance) => instance.setMode?.(modeId));
   }
 
   /** Sets an option of the agent. Otherwise like `setMode`. */
   setOption(optionId: string, value: string | boolean, userId: string): Promise<void> {
-    const isDone: RequestedChange["isDone"] = ({ options }) =>
-      options.some((option) => option.optionId === optionId && option.value === value);
-    return this.#change(optionId, { userId, isDone }, (instance) => instance.setOption?.(optionId, value));
+    return this.#change({ optionId, value, userId }, (instance) => instance.setOption?.(optionId, value));
   }
 
   /** Writes the buffered output of the running turn to the log. */
@@ -274,16 +274,11 @@ export class AgentDriver {
     this.#restorer = restorer;
     const settingsChanged: AgentContext["settingsChanged"] = (settings) => restorer.settingsChanged(settings);
     const secrets = this.#secrets;
-    const instance = await agent.runtime.start(redactedContext({ ...context, settingsChanged }, secrets));
-    const restored = restorer.restore(instance, (message, error) => warn(message, secrets.removeFrom(failureOf(error, "AGENT_FAILED"))));
-    await untilAborted(restored, signal).catch(async (error: unknown) => {
-      if (!signal.aborted) throw error;
-      if (chosenSettings.length === 0) return;
-      // An agent that is killed for a timeout must not count as started.
-      await instance.kill();
-      throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent did not apply the session's settings in time." });
-    });
-    return instance;
+    return restorer.start(
+      () => agent.runtime.start(redactedContext({ ...context, settingsChanged }, secrets)),
+      signal,
+      (message, error) => warn(message, secrets.removeFrom(failureOf(error, "AGENT_FAILED"))),
+    );
   }
 
   #createContext(environment: AgentEnvironment): AgentContext {
@@ -310,22 +305,19 @@ export class AgentDriver {
     };
   }
 
-  /** @param optionId null for the mode */
-  async #change(
-    optionId: string | null,
-    change: RequestedChange,
-    run: (instance: AgentInstance) => Promise<void> | undefined,
-  ): Promise<void> {
+  async #change(change: RequestedChange, run: (instance: AgentInstance) => Promise<void> | undefined): Promise<void> {
     const instance = this.#instance;
     const profile = this.#profile;
     if (instance === undefined || profile === undefined) throw new GatewayError("AGENT_UNAVAILABLE", "The agent is being shut down.");
     try {
-      await profile.attribute(change, () => awaitChange(instance, run(instance)));
+      await profile.attribute(change, async () => {
+        await awaitChange(instance, run(instance));
+        if (this.#profile === profile) this.#restorer?.chosen(change.optionId);
+      });
     } catch (error) {
       const { code, message } = this.#failureOf(error, "AGENT_FAILED");
       throw new GatewayError(code, message);
     }
-    if (this.#profile === profile && this.#restorer?.chosen(optionId)) profile.confirm(change.userId);
   }
 
   async #onExit(instance: AgentInstance, exit: TurnFailure | null): Promise<void> {

@@ -6,6 +6,7 @@ import { areNewCommands, areNewSettings } from "../state/agent-steps.ts";
 import { limitEvent } from "../state/limit-event.ts";
 import type { Input, ProfileInput } from "../state/session-machine.ts";
 import type { SessionState } from "../state/session-state.ts";
+import { type Setting, valuesOf } from "./chosen-settings.ts";
 import type { DrivenTurn } from "./driven-turn.ts";
 
 /** Maximum number of changes that an agent may report outside of turns within `WINDOW_MS`. */
@@ -17,10 +18,8 @@ const WINDOW_MS = 60_000;
 const FLOODED: TurnFailure = { code: "AGENT_FAILED", message: "The agent changed its settings or commands too often." };
 
 /** A change of a setting requested by a user. */
-export interface RequestedChange {
+export interface RequestedChange extends Setting {
   readonly userId: string;
-  /** Whether the settings contain the requested change. */
-  readonly isDone: (settings: AgentSettings) => boolean;
 }
 
 export interface AgentProfileOptions {
@@ -56,14 +55,9 @@ export class AgentProfile {
     const state = this.#options.state();
     if (!areNewSettings(state, settings)) return;
     const before = state.settings;
-    const requested = [...this.#requested].find(({ isDone }) => isDone(settings) && (before === null || !isDone(before)));
-    this.#report({ kind: "settings", settings, ...(requested === undefined ? {} : { userId: requested.userId }) });
-  }
-
-  /** Records that a user accepts the current settings in place of those that could not be restored. See `ChosenSettings`. */
-  confirm(userId: string): void {
-    const { settings } = this.#options.state();
-    if (settings !== null) this.#report({ kind: "settings", settings, userId, isConfirmation: true });
+    const requested = [...this.#requested].find((change) => isDone(change, settings) && !isDone(change, before));
+    if (requested === undefined) this.#report({ kind: "settings", settings });
+    else this.#reportChoice(requested, settings);
   }
 
   /** Handles the commands reported by the agent. Otherwise like `settings`. */
@@ -77,9 +71,19 @@ export class AgentProfile {
     this.#requested.add(change);
     try {
       await run();
+      // The choice of the current value is logged, too, so that it outlasts a change of the default.
+      const { settings } = this.#options.state();
+      if (settings !== null && this.#requested.has(change) && isDone(change, settings)) this.#reportChoice(change, settings);
     } finally {
       this.#requested.delete(change);
     }
+  }
+
+  #reportChoice(change: RequestedChange, settings: AgentSettings): void {
+    this.#requested.delete(change);
+    const { optionId, value, userId } = change;
+    const chosen = optionId === null ? { modeId: String(value) } : { options: { [optionId]: value } };
+    this.#report({ kind: "settings", settings, userId, chosen });
   }
 
   #report(input: ProfileInput): void {
@@ -109,4 +113,9 @@ export class AgentProfile {
     this.#flooded = true;
     this.#options.report({ kind: "failed", turnId: null, ...FLOODED });
   }
+}
+
+/** Whether settings contain a requested change. */
+function isDone({ optionId, value }: RequestedChange, settings: AgentSettings | null): boolean {
+  return settings !== null && valuesOf(settings).get(optionId)?.value === value;
 }

@@ -1,26 +1,29 @@
+import { writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { scriptedSettings } from "../../agents/testing/scripted-agents.ts";
+import { type ScriptedAgents, scriptedSettings } from "../../agents/testing/scripted-agents.ts";
 import { openTestSessions } from "../testing/test-sessions.ts";
-import { ChosenSettings } from "./chosen-settings.ts";
+import { addChoiceEvent, type ChoiceEvent, NO_CHOICES, wantedSettings } from "./chosen-settings.ts";
+import { CHECKPOINT_EVENTS, readChoices } from "./read-choices.ts";
 
 /**
  * Returns the choices of a log.
  *
- * @param steps `start MODE`, `user MODE`, `agent MODE` or `rewind STEP`, which keeps the steps up to that index
+ * @param steps `start MODE`, `user MODE`, `agent MODE`, `reset MODE`, `legacy MODE` for a user's event without `chosen`, or `rewind STEP`,
+ * which keeps the steps up to that index
  */
 function choicesAfter(steps: string[]): unknown[] {
-  const chosen = new ChosenSettings();
-  for (const [seq, step] of steps.entries()) {
-    const [kind, word] = step.split(" ");
-    if (kind === "rewind") {
-      chosen.add({ type: "session_rewound", seq, afterSeq: Number(word) });
-      continue;
-    }
-    chosen.add({ type: "session_state", seq, status: kind === "start" ? "activating" : "ready" });
+  const events = steps.flatMap((step, seq): ChoiceEvent[] => {
+    const [kind = "", word = ""] = step.split(" ");
+    if (kind === "rewind") return [{ type: "session_rewound", seq, afterSeq: Number(word) }];
     const { modes, options } = scriptedSettings(word);
-    chosen.add({ type: "settings.updated", seq, modes, options: [...options], ...(kind === "user" ? { userId: "ada" } : {}) });
-  }
-  return chosen.current.map(({ value }) => value);
+    const userId = "ada";
+    const ofUser = { user: { userId, chosen: { modeId: word } }, legacy: { userId }, reset: { userId, isReset: true } }[kind];
+    return [
+      { type: "session_state", seq, status: kind === "start" ? "activating" : "ready" },
+      { type: "settings.updated", seq, modes, options: [...options], ...ofUser },
+    ];
+  });
+  return wantedSettings(events.reduce(addChoiceEvent, NO_CHOICES), undefined).map(({ value }) => value);
 }
 
 test.each([
@@ -29,7 +32,10 @@ test.each([
   ["the agent's own change counts", ["start auto", "user plan", "agent ask"], ["ask"]],
   ["a rewind undoes the agent's change", ["start ask", "user plan", "agent auto", "rewind 1"], ["plan"]],
   ["a rewind keeps a user's change", ["start auto", "user plan", "rewind 0"], ["plan"]],
-  ["a confirmation replaces a choice", ["start auto", "user plan", "start auto", "user auto"], ["auto"]],
+  ["the current value can be chosen", ["start auto", "user auto", "start ask"], ["auto"]],
+  ["a change from an earlier version counts", ["start auto", "legacy plan", "rewind 0"], ["plan"]],
+  ["a reset discards all choices", ["start auto", "user plan", "agent ask", "reset ask"], []],
+  ["a later choice replaces one that was not restored", ["start auto", "user plan", "start auto", "user auto"], ["auto"]],
 ])("%s", (_name, steps, expected) => {
   expect(choicesAfter(steps)).toEqual(expected);
 });
@@ -38,17 +44,11 @@ test.each([
 async function planning() {
   const sessions = await openTestSessions();
   const { session, agents } = sessions;
-  const restart = async () => {
-    const former = agents.context;
+  agents.firstSettings = scriptedSettings("auto");
+  const restart = () => {
     session.closeIdleAgent();
-    const release = agents.holdStarts();
-    const started = session.agent.activate();
-    await expect.poll(() => agents.context !== former, { interval: 2 }).toBe(true);
-    agents.context?.settingsChanged(scriptedSettings("auto"));
-    release();
-    await started;
+    return session.agent.activate();
   };
-  await restart();
   await session.agent.setMode("plan", "ada");
   return { ...sessions, restart };
 }
@@ -64,9 +64,10 @@ test("a new agent has the chosen mode when it is ready, and clients never see it
 test.each([
   ["rejects", () => Promise.reject(new Error("No."))],
   ["ignores", () => Promise.resolve()],
+  ["crashes on", (agents: ScriptedAgents) => new Promise<void>(() => agents.crash())],
 ])("if the agent %s the chosen mode, turns fail until a user sets one", async (_name, onSet) => {
   const { session, agents, restart, accept, events } = await planning();
-  agents.onSet = onSet;
+  agents.onSet = () => onSet(agents);
   for (let start = 0; start < 2; start++) {
     await restart();
     const answer = session.nextAnswer();
@@ -74,7 +75,7 @@ test.each([
     expect(await answer).toBeNull();
     expect((await events()).findLast(({ type }) => type === "turn_error")).toMatchObject({
       code: "AGENT_FAILED",
-      message: expect.stringContaining('mode could not be set to "plan" again'),
+      message: expect.stringContaining('mode could not be set to "plan"'),
     });
   }
   agents.onSet = async () => undefined;
@@ -82,4 +83,37 @@ test.each([
   await restart();
   (await accept()).begin();
   expect((await agents.next()).input.text).toBe("go");
+});
+
+test("an agent that starts a turn by itself without the chosen mode is shut down", async () => {
+  const { session, agents, restart, events } = await planning();
+  agents.onSet = async () => undefined;
+  await restart();
+  const answer = session.nextAnswer();
+  agents.becomeActive();
+  expect(await answer).toBeNull();
+  expect((await events()).findLast(({ type }) => type === "turn_error")).toMatchObject({ message: expect.stringContaining('"plan"') });
+  expect(session.state.status).not.toBe("ready");
+});
+
+test("a long log is read from a checkpoint of the same epoch", async () => {
+  const { session, storage, events } = await planning();
+  const { id, epoch } = session.record;
+  session.append(Array.from({ length: CHECKPOINT_EVENTS }, () => ({ type: "commands.updated", commands: [] })));
+  const { length: seq } = await events();
+  const readFrom: unknown[] = [];
+  const watched: Parameters<typeof readChoices>[0] = {
+    layout: storage.layout,
+    applyWal: (scope) => storage.applyWal(scope),
+    query: (database, sql, params) => {
+      readFrom.push(params?.[0]);
+      return storage.query(database, sql, params);
+    },
+  };
+  const read = (position = { epoch, seq }) => readChoices(watched, id, position, () => expect.fail());
+  const choices = await read();
+  expect([await read(), await read({ epoch: "other", seq })]).toEqual([choices, choices]);
+  await writeFile(storage.layout.settingsCheckpoint(id), "{");
+  expect(await read()).toEqual(choices);
+  expect(readFrom).toEqual([0, seq, 0, 0]);
 });

@@ -1,11 +1,5 @@
-import type { SessionRewound, SessionState, SettingsUpdated } from "../../../generated/gateway/types.ts";
+import type { SessionRewound, SessionState, SettingsUpdated, SettingValues } from "../../../generated/gateway/types.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
-import type { Query } from "../history/history.ts";
-
-const PAGE_EVENTS = 250;
-
-const EVENTS = `
-  SELECT json FROM events WHERE seq > ? AND type IN ('settings.updated', 'session_state', 'session_rewound') ORDER BY seq LIMIT ?`;
 
 /** The mode or an option of an agent, with a value. */
 export interface Setting {
@@ -16,72 +10,83 @@ export interface Setting {
   readonly category?: string | undefined;
 }
 
+/** A setting to apply to an agent that starts. */
+export interface WantedSetting extends Setting {
+  /** True if no agent of the session has listed this mode or option yet, so its name may be wrong. */
+  readonly isUnlisted?: boolean;
+  /** True for a default of the agent catalogue. */
+  readonly isDefault?: boolean;
+}
+
 /** The part of an event that determines the chosen settings. */
 export type ChoiceEvent =
-  | Pick<SettingsUpdated, "type" | "seq" | "modes" | "options" | "userId">
+  | Pick<SettingsUpdated, "type" | "seq" | "modes" | "options" | "userId" | "chosen" | "isReset">
   | Pick<SessionState, "type" | "seq" | "status">
   | Pick<SessionRewound, "type" | "seq" | "afterSeq">;
+
+/**
+ * The settings that were chosen for a session, or changed by its running agent, as of an event. The values with which an agent starts are
+ * no choices. The log is the only record, so forks and imported sessions have the choices, too.
+ */
+export interface Choices {
+  /** Oldest first. `agentSeq` is the event of a change by the agent itself. */
+  readonly changes: readonly { readonly setting: Setting; readonly agentSeq?: number }[];
+  /** The last reported value of each setting that an agent has listed. */
+  readonly listed: readonly Setting[];
+  readonly isStarting: boolean;
+}
+
+export const NO_CHOICES: Choices = { changes: [], listed: [], isStarting: false };
 
 /** Returns the current values of an agent's settings by their `optionId`. */
 export function valuesOf({ modes, options }: AgentSettings): Map<Setting["optionId"], Setting> {
   const mode: Setting[] = modes === null ? [] : [{ optionId: null, value: modes.currentModeId, category: "mode" }];
-  const all = [...mode, ...options.map(({ optionId, value, category }) => ({ optionId, value, category }))];
-  return new Map(all.map((setting) => [setting.optionId, setting]));
+  return latestOf([...mode, ...options.map(({ optionId, value, category }) => ({ optionId, value, category }))]);
 }
 
-/**
- * Derives from a log the settings that were changed while an agent was running, by a user or by the agent. The values with which an
- * agent starts are no choices. The log is the only record, so forks and imported sessions have the choices, too.
- */
-export class ChosenSettings {
-  #changes: { readonly setting: Setting; readonly seq: number; readonly isByUser: boolean }[] = [];
-  #reported = new Map<Setting["optionId"], Setting>();
-  readonly #changedIds = new Set<Setting["optionId"]>();
-  #isStarting = false;
-
-  /** The latest value of each changed setting, in the order of their changes. */
-  get current(): Setting[] {
-    const latest = new Map<Setting["optionId"], Setting>();
-    for (const { setting } of this.#changes) {
-      latest.delete(setting.optionId);
-      latest.set(setting.optionId, setting);
-    }
-    return [...latest.values()];
+/** Returns the last of the settings with each `optionId`, in their order. */
+export function latestOf<Item extends Setting>(settings: readonly Item[]): Map<Setting["optionId"], Item> {
+  const latest = new Map<Setting["optionId"], Item>();
+  for (const setting of settings) {
+    latest.delete(setting.optionId);
+    latest.set(setting.optionId, setting);
   }
+  return latest;
+}
 
-  add(event: ChoiceEvent): void {
-    if (event.type === "session_state") this.#isStarting = event.status === "activating";
-    else if (event.type === "settings.updated") this.#update(event);
+/** Returns the choices after an event. */
+export function addChoiceEvent(choices: Choices, event: ChoiceEvent): Choices {
+  if (event.type === "session_state") return { ...choices, isStarting: event.status === "activating" };
+  if (event.type === "session_rewound") {
     // A rewind undoes the agent's own changes, for example that it has left its plan mode.
-    else this.#changes = this.#changes.filter(({ seq, isByUser }) => isByUser || seq <= event.afterSeq);
+    return { ...choices, changes: choices.changes.filter(({ agentSeq = 0 }) => agentSeq <= event.afterSeq) };
   }
-
-  #update(event: Extract<ChoiceEvent, { type: "settings.updated" }>): void {
-    const before = this.#reported;
-    this.#reported = valuesOf(event);
-    if (this.#isStarting) return;
-    const isByUser = event.userId !== undefined;
-    const known = [...this.#reported.values()].filter(({ optionId }) => before.has(optionId) || this.#changedIds.has(optionId));
-    const changed = known.filter(({ optionId, value }) => before.get(optionId)?.value !== value);
-    // A user's event without a change confirms the current values in place of choices that could not be restored.
-    const chosen = isByUser && changed.length === 0 ? known.filter(({ optionId }) => this.#changedIds.has(optionId)) : changed;
-    for (const setting of chosen) {
-      this.#changedIds.add(setting.optionId);
-      this.#changes.push({ setting, seq: event.seq, isByUser });
-    }
+  const before = latestOf(choices.listed);
+  const reported = [...valuesOf(event).values()];
+  const listed = [...latestOf([...choices.listed, ...reported]).values()];
+  if (event.isReset) return { ...choices, listed, changes: [] };
+  const isChanged = ({ optionId, value }: Setting) => before.has(optionId) && before.get(optionId)?.value !== value;
+  const changed = choices.isStarting ? [] : reported.filter(isChanged);
+  if (event.userId === undefined && event.chosen === undefined) {
+    return { ...choices, listed, changes: [...choices.changes, ...changed.map((setting) => ({ setting, agentSeq: event.seq }))] };
   }
+  const chosen = latestOf([...changed, ...settingsIn(event.chosen)]);
+  const kept = choices.changes.filter(({ setting }) => !chosen.has(setting.optionId));
+  return { ...choices, listed, changes: [...kept, ...[...chosen.values()].map((setting) => ({ setting }))] };
 }
 
-/** Reads the chosen settings from the log of a session. */
-export async function readChosenSettings(query: Query): Promise<Setting[]> {
-  const chosen = new ChosenSettings();
-  for (let afterSeq = 0; ; ) {
-    const rows = await query<{ json: string }>(EVENTS, [afterSeq, PAGE_EVENTS]);
-    for (const { json } of rows) {
-      const event = JSON.parse(json) as ChoiceEvent;
-      chosen.add(event);
-      afterSeq = event.seq;
-    }
-    if (rows.length < PAGE_EVENTS) return chosen.current;
-  }
+/** Returns the settings for an agent that starts. Later ones take precedence. @param defaults those of its catalogue entry */
+export function wantedSettings({ changes, listed }: Choices, defaults: SettingValues | undefined): WantedSetting[] {
+  const known = latestOf(listed);
+  const all = [...settingsIn(defaults).map((setting) => ({ ...setting, isDefault: true })), ...changes.map(({ setting }) => setting)];
+  return [...latestOf(all).values()].map((setting) => ({
+    ...setting,
+    category: known.get(setting.optionId)?.category ?? setting.category,
+    isUnlisted: !known.has(setting.optionId),
+  }));
+}
+
+function settingsIn({ modeId, options = {} }: SettingValues = {}): Setting[] {
+  const mode = modeId === undefined ? [] : [{ optionId: null, value: modeId, category: "mode" }];
+  return [...mode, ...Object.entries(options).map(([optionId, value]) => ({ optionId, value }))];
 }

@@ -1,10 +1,15 @@
-import { withTimeout } from "../../../packages/async/timeout.ts";
+import { untilAborted, withTimeout } from "../../../packages/async/timeout.ts";
 import { AgentError, type AgentInstance } from "../../agents/runtime/agent-runtime.ts";
-import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
-import { type Setting, valuesOf } from "./chosen-settings.ts";
+import { type AgentSettings, modeOptionOf } from "../../agents/runtime/agent-settings.ts";
+import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
+import { truncate } from "../../core/security/error-message.ts";
+import { describeOffer, offeredValues } from "../state/offered-values.ts";
+import { latestOf, type Setting, valuesOf, type WantedSetting } from "./chosen-settings.ts";
 
 /** Timeout for changing a setting of the agent, in ms. */
 const SETTING_TIMEOUT_MS = 10_000;
+/** Maximum length of an ID or a value in an error, in code points. */
+const MAX_SHOWN_LENGTH = 60;
 
 /**
  * Waits until an agent has changed a setting.
@@ -19,21 +24,25 @@ export async function awaitChange({ exited }: Pick<AgentInstance, "exited">, cha
   await withTimeout(Promise.race([change, gone]), SETTING_TIMEOUT_MS, late);
 }
 
+type Warn = (message: string, error: unknown) => void;
+
 /**
- * Applies the chosen settings of a session to a new agent. The gateway cannot know which values are more permissive, so a setting that
- * cannot be applied blocks prompts until a user chooses it again. The agent keeps running, because that choice needs it.
+ * Applies the wanted settings of a session to a new agent. The gateway cannot know which values are more permissive, so a setting that
+ * cannot be applied blocks turns until a user chooses it again. The agent keeps running, because that choice needs it.
  */
 export class SettingsRestorer {
+  readonly #wanted: readonly WantedSetting[];
   readonly #report: (settings: AgentSettings) => void;
-  #unrestored: readonly Setting[];
+  /** Settings that the agent has failed to apply. They are not tried again. */
+  readonly #failed = new Set<Setting["optionId"]>();
+  #unrestored: readonly WantedSetting[] = [];
   #isRestoring: boolean;
   #settings: AgentSettings | null = null;
 
-  /** @param report receives the agent's settings, except those that it has before the chosen ones are applied */
-  constructor(chosen: readonly Setting[], report: (settings: AgentSettings) => void) {
-    // The model determines which modes and other options exist.
-    this.#unrestored = chosen.toSorted((a, b) => Number(b.category === "model") - Number(a.category === "model"));
-    this.#isRestoring = chosen.length > 0;
+  /** @param report receives the agent's settings, except those that it has before the wanted ones are applied */
+  constructor(wanted: readonly WantedSetting[], report: (settings: AgentSettings) => void) {
+    this.#wanted = wanted;
+    this.#isRestoring = wanted.length > 0;
     this.#report = report;
   }
 
@@ -43,54 +52,95 @@ export class SettingsRestorer {
     if (!this.#isRestoring) this.#report(settings);
   }
 
-  /** Applies the settings that the agent does not have yet. Never rejects. */
-  async restore(instance: AgentInstance, warn: (message: string, error: unknown) => void): Promise<void> {
-    if (!this.#isRestoring) return;
+  /**
+   * Starts an agent and applies the settings. An agent that fails to apply one may have crashed or may hang, so it is replaced by another,
+   * to which that setting is not applied.
+   *
+   * @throws AgentError if the agent does not start, or if the signal is aborted before it has the settings
+   */
+  async start(startAgent: () => Promise<AgentInstance>, signal: AbortSignal, warn: Warn): Promise<AgentInstance> {
+    for (;;) {
+      const instance = await startAgent();
+      if (!this.#isRestoring) return instance;
+      const isUsable = !signal.aborted && (await untilAborted(this.#apply(instance, warn), signal).catch(() => false));
+      if (isUsable) {
+        this.#isRestoring = false;
+        if (this.#settings !== null) this.#report(this.#settings);
+        return instance;
+      }
+      await instance.kill();
+      if (signal.aborted) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent did not apply its settings in time." });
+    }
+  }
+
+  /** Records that a user has chosen a setting, so that it no longer blocks turns. @param optionId null for the mode */
+  chosen(optionId: Setting["optionId"]): void {
+    const id = this.#canonicalId(optionId);
+    this.#unrestored = this.#unrestored.filter((setting) => setting.optionId !== id);
+  }
+
+  /** Reason why the agent must not run a turn; null if it has all settings. */
+  get failure(): TurnFailure | null {
+    const [setting] = this.#unrestored;
+    if (setting === undefined) return null;
+    const { optionId, isDefault } = setting;
+    const name = optionId === null ? "mode" : `option "${truncate(optionId, MAX_SHOWN_LENGTH)}"`;
+    const value = truncate(String(setting.value), MAX_SHOWN_LENGTH);
+    const offer = this.#failed.has(optionId) ? "It failed to apply this value." : describeOffer(this.#settings, optionId);
+    const remedy = isDefault ? "correct the default in the agent catalogue" : "reset the session's settings";
+    const advice = offeredValues(this.#settings, optionId) === undefined ? `To continue, ${remedy}.` : `Choose a value, or ${remedy}.`;
+    return { code: "AGENT_FAILED", message: `The agent's ${name} could not be set to "${value}". ${offer} ${advice}` };
+  }
+
+  /** Applies the settings that the agent does not have yet. Returns false if the agent has to be replaced. */
+  async #apply(instance: AgentInstance, warn: Warn): Promise<boolean> {
+    const wanted = this.#resolved();
     const accepted = new Set<Setting>();
-    for (const setting of this.#unrestored) {
+    for (const setting of wanted) {
       const { optionId, value } = setting;
-      if (this.#valueOf(setting) === value) continue;
+      const offered = offeredValues(this.#settings, optionId);
+      // An agent need not list its settings when it reopens a session.
+      const isOffered = offered === undefined ? !setting.isUnlisted : offered.includes(value);
+      if (!isOffered || this.#current(optionId)?.value === value || this.#failed.has(optionId)) continue;
       try {
         const change = optionId === null ? instance.setMode?.(String(value)) : instance.setOption?.(optionId, value);
         await awaitChange(instance, change);
         if (change !== undefined) accepted.add(setting);
       } catch (error) {
         warn("restoring a setting of an agent failed", error);
+        if (offered === undefined) continue;
+        this.#failed.add(optionId);
+        return false;
       }
     }
-    this.#unrestored = this.#unrestored.filter((setting) => {
-      const value = this.#valueOf(setting);
-      // An agent need not list its settings when it reopens a session, and not every model has every option.
-      return value === undefined ? setting.category === "mode" && !accepted.has(setting) : value !== setting.value;
+    const hasOwnModel = wanted.some(({ category, isDefault }) => category === "model" && !isDefault);
+    this.#unrestored = wanted.filter((setting) => {
+      const current = this.#current(setting.optionId);
+      if (current !== undefined) return current.value !== setting.value;
+      if (setting.category === "mode") return !accepted.has(setting);
+      // Not every model has every option.
+      return setting.isUnlisted === true && !(setting.isDefault && hasOwnModel);
     });
-    this.#isRestoring = false;
-    if (this.#settings !== null) this.#report(this.#settings);
+    return true;
   }
 
-  /**
-   * Records that a user has chosen a setting. Returns true if it was the last one that blocked prompts.
-   *
-   * @param optionId null for the mode
-   */
-  chosen(optionId: Setting["optionId"]): boolean {
-    if (this.#unrestored.length === 0) return false;
-    // Agents may offer their mode as an option, too.
-    const isMode = this.#settings !== null && valuesOf(this.#settings).get(optionId)?.category === "mode";
-    this.#unrestored = this.#unrestored.filter((setting) => setting.optionId !== optionId && !(isMode && setting.category === "mode"));
-    return this.#unrestored.length === 0;
+  /** Returns the wanted settings as the agent names them. The model is the first, because it determines which others exist. */
+  #resolved(): WantedSetting[] {
+    const named = this.#wanted.map((setting) => {
+      const optionId = this.#canonicalId(setting.optionId);
+      return { ...setting, optionId, category: this.#current(optionId)?.category ?? setting.category };
+    });
+    return [...latestOf(named).values()].sort((a, b) => Number(b.category === "model") - Number(a.category === "model"));
   }
 
-  /** @throws AgentError if the agent lacks a chosen setting */
-  assertRestored(): void {
-    const [setting] = this.#unrestored;
-    if (setting === undefined) return;
-    const name = setting.optionId === null ? "mode" : `option "${setting.optionId}"`;
-    const advice = this.#valueOf(setting) === undefined ? "Create a new session." : `Set the ${name}, then send the message again.`;
-    const message = `The turn was not started, because the agent's ${name} could not be set to "${setting.value}" again. ${advice}`;
-    throw new AgentError({ code: "AGENT_FAILED", message });
+  /** Returns one ID for the mode, which agents offer as such, as an option, or both. */
+  #canonicalId(optionId: Setting["optionId"]): Setting["optionId"] {
+    const option = this.#settings === null ? undefined : modeOptionOf(this.#settings);
+    if (option === undefined || (optionId !== null && optionId !== option.optionId)) return optionId;
+    return this.#settings?.modes === null ? option.optionId : null;
   }
 
-  #valueOf({ optionId }: Setting): Setting["value"] | undefined {
-    return this.#settings === null ? undefined : valuesOf(this.#settings).get(optionId)?.value;
+  #current(optionId: Setting["optionId"]): Setting | undefined {
+    return this.#settings === null ? undefined : valuesOf(this.#settings).get(optionId);
   }
 }

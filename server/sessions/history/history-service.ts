@@ -15,6 +15,7 @@ import {
   readTurnStartAt,
   type TurnEnd,
 } from "./history.ts";
+import { upToDateQuery } from "./session-query.ts";
 
 /** Reads the log of a session, as events and as a conversation. */
 export class HistoryService implements HistoryHandlers<Call> {
@@ -97,9 +98,7 @@ export class HistoryService implements HistoryHandlers<Call> {
     return { texts: [...payloads(frames)], reached: run.lastSeq, lastSeq, hasMore: run.lastSeq < lastSeq };
   }
 
-  async #upToDate(session: SessionRef): Promise<Query> {
-    const sessionId = session.record.id;
-    await this.#storage.applyWal({ sessionId });
-    return (sql, params) => this.#storage.query({ kind: "session", sessionId }, sql, params);
+  #upToDate(session: SessionRef): Promise<Query> {
+    return upToDateQuery(this.#storage, session.record.id);
   }
 }

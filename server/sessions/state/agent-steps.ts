@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import type { AgentCommand } from "../../../generated/gateway/types.ts";
+import type { AgentCommand, SettingValues } from "../../../generated/gateway/types.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { type SessionState, type StepBuilder, SYSTEM_USER } from "./session-state.ts";
 
 /* Steps of the state machine for the start, the end and the settings of the agent. */
@@ -76,11 +77,20 @@ export function areNewCommands(state: Pick<SessionState, "commands">, commands: 
   return !isDeepStrictEqual(commands, state.commands);
 }
 
-/** Updates the settings of the agent if they have changed, or if a user confirms them. */
-export function updateSettings(builder: StepBuilder, settings: AgentSettings, userId: string | undefined, isConfirmation = false): void {
-  if (!acceptsReports(builder.state) || !(isConfirmation || areNewSettings(builder.state, settings))) return;
+/** Settings reported by the agent. */
+export interface SettingsReport {
+  readonly settings: AgentSettings;
+  /** User who changed them, if any. */
+  readonly userId?: string;
+  /** Values that this user has chosen. */
+  readonly chosen?: SettingValues;
+}
+
+/** Updates the settings of the agent if they have changed, or if a user has chosen one. */
+export function updateSettings(builder: StepBuilder, { settings, userId, chosen }: SettingsReport): void {
+  if (!acceptsReports(builder.state) || (chosen === undefined && !areNewSettings(builder.state, settings))) return;
   builder.set({ settings });
-  builder.emit({ type: "settings.updated", ...settings, options: [...settings.options], ...(userId === undefined ? {} : { userId }) });
+  builder.emit({ type: "settings.updated", ...settings, options: [...settings.options], ...omitUndefined({ userId, chosen }) });
 }
 
 /** Updates the commands of the agent if they have changed. */

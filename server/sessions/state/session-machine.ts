@@ -1,6 +1,5 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentCommand } from "../../../generated/gateway/types.ts";
-import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { retryIn } from "./active-turn.ts";
@@ -11,6 +10,7 @@ import {
   isDown,
   promptActive,
   reportStart,
+  type SettingsReport,
   startAgent,
   startUnpromptedTurn,
   updateCommands,
@@ -54,8 +54,8 @@ export type Input =
   | ({ readonly kind: "activation_failed" } & TurnFailure)
   /** Output of the agent in a turn. */
   | { readonly kind: "update"; readonly event: TurnEventBody }
-  /** The agent reported its settings. `userId` is the user who changed them, if any. A confirmation is logged although nothing has changed. */
-  | { readonly kind: "settings"; readonly settings: AgentSettings; readonly userId?: string; readonly isConfirmation?: boolean }
+  /** The agent reported its settings. */
+  | ({ readonly kind: "settings" } & SettingsReport)
   /** The agent reported its commands. */
   | { readonly kind: "commands"; readonly commands: readonly AgentCommand[] }
   /** The agent asks a question or requests a permission. */
@@ -119,7 +119,7 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       if (state.status === "activating") activationFailed(builder, input);
       break;
     case "settings":
-      updateSettings(builder, input.settings, input.userId, input.isConfirmation);
+      updateSettings(builder, input);
       break;
     case "commands":
       updateCommands(builder, input.commands);

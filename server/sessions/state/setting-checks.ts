@@ -1,17 +1,12 @@
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { truncate } from "../../core/security/error-message.ts";
-
-/** Settings to change. Omitted ones stay unchanged. */
-export interface SettingsChange {
-  readonly modeId?: string;
-  readonly options?: Readonly<Record<string, string | boolean>>;
-}
+import { describeOffer, offeredValues } from "./offered-values.ts";
 
 /** Returns the paths of an option's ID and of its value in a request. */
 export type OptionFields = (optionId: string) => { readonly id: string; readonly value: string };
 
-/** Paths in a `SettingsChange`, as JSON Pointers. */
+/** Paths in `SettingValues`, as JSON Pointers. */
 export const inOptions: OptionFields = (optionId) => {
   const path = `/options/${shown(optionId).replaceAll("~", "~0").replaceAll("/", "~1")}`;
   return { id: path, value: path };
@@ -24,9 +19,8 @@ export const inOptions: OptionFields = (optionId) => {
  * @throws GatewayError INVALID_MESSAGE
  */
 export function checkMode(settings: AgentSettings | null, modeId: string): void {
-  const available = settings?.modes?.available ?? [];
-  if (available.some((mode) => mode.modeId === modeId)) return;
-  throw invalidField("/modeId", "must be one of the agent's modes", `The agent has no mode "${modeId}".`);
+  if (offeredValues(settings, null)?.includes(modeId)) return;
+  throw invalidField("/modeId", "must be one of the agent's modes", `The agent has no mode "${modeId}". ${describeOffer(settings, null)}`);
 }
 
 /**
@@ -43,14 +37,13 @@ export function checkOption(
   fields: ReturnType<OptionFields>,
 ): void {
   const option = settings?.options.find((candidate) => candidate.optionId === optionId);
+  if (offeredValues(settings, optionId)?.includes(value)) return;
+  const offer = describeOffer(settings, optionId);
   if (option === undefined)
-    throw invalidField(fields.id, "must be one of the agent's options", `The agent has no option "${shown(optionId)}".`);
-  const invalidValue = (rule: string) => invalidField(fields.value, rule, `The option "${optionId}" ${rule}.`);
-  if (option.kind === "boolean") {
-    if (typeof value !== "boolean") throw invalidValue("must be true or false");
-  } else if (!option.choices?.some((choice) => choice.value === value)) {
-    throw invalidValue("must be one of its choices");
-  }
+    throw invalidField(fields.id, "must be one of the agent's options", `The agent has no option "${shown(optionId)}". ${offer}`);
+  if (option.kind === "boolean")
+    throw invalidField(fields.value, "must be true or false", `The option "${optionId}" must be true or false.`);
+  throw invalidField(fields.value, "must be one of its choices", `The option "${optionId}" must be one of its choices. ${offer}`);
 }
 
 /** Returns an ID as it is shown in errors. Those of agents are shorter. */

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { SessionOption } from "#sdk";
-import type { AgentSettings } from "#sdk/view";
+import { type AgentSettings, distinctOptions } from "#sdk/view";
 import { accountText } from "../../../shared/account-text.ts";
 import { client } from "../gateway/client.ts";
 import { text } from "../texts/en.ts";
@@ -11,7 +11,8 @@ import { Menu } from "../ui/menu.tsx";
 export function AgentControls({ sessionId, settings }: { sessionId: string; settings: AgentSettings }): JSX.Element {
   const [isChanging, setChanging] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
-  const { modes, options, account } = settings;
+  const { modes, account } = settings;
+  const options = distinctOptions(settings);
   const hasMenu = options.length > 0 || account !== undefined;
   const change = async (request: Promise<unknown>) => {
     setChanging(true);

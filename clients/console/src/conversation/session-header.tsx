@@ -87,6 +87,11 @@ export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: 
             {text.skills}
           </button>
         )}
+        {!archived && may("session:write") && (
+          <button type="button" onClick={() => attempt(resetSettings(session))}>
+            {text.resetSettings}
+          </button>
+        )}
         {repository?.state === "ready" && !archived && may("session:write") && (
           <button type="button" onClick={() => setProposing(true)}>
             {text.createPullRequest}
@@ -136,6 +141,11 @@ function State({ view }: { view: SessionView | null }): JSX.Element | null {
       {text.working} {since !== undefined && <Elapsed since={since} />}
     </span>
   );
+}
+
+async function resetSettings({ id: sessionId }: Session): Promise<void> {
+  const { rest } = await import("../gateway/rest.ts");
+  await rest.sessionSettings.update({ sessionId, body: { reset: true } });
 }
 
 async function remove({ id, name }: Session): Promise<void> {

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import type { RepositoryReference } from "#sdk";
+import type { Project, RepositoryReference } from "#sdk";
 import { may } from "./client.ts";
 
 /** Whether the tenant is connected to GitHub. */
@@ -8,7 +8,7 @@ export const hasGithub = signal(false);
 export const chosenRepository = signal<RepositoryReference | null>(null);
 
 /** The project that the next new task belongs to; null for none. */
-export const chosenProject = signal<{ readonly id: string; readonly name: string } | null>(null);
+export const chosenProject = signal<Pick<Project, "id" | "name" | "agentType" | "settings"> | null>(null);
 
 /** Does nothing for people who may not know of connections. */
 export async function loadGithub(): Promise<void> {

@@ -18,6 +18,7 @@ import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
 import { startTask } from "./start-task.ts";
+import { TaskSettings, TaskSettingsButton, taskSettings } from "./task-settings.tsx";
 
 /** Name of the draft of a new task. */
 const DRAFT = "new";
@@ -74,8 +75,11 @@ function NewTask(): JSX.Element {
   const start = async ({ text: prompt, attachments }: Message) => {
     const repository = chosenRepository.value;
     const project = chosenProject.value;
+    const agentType = chosenAgent()?.agentType ?? FIRST_AGENT;
+    const settings = taskSettings.value.get(agentType);
     const taskOptions = {
-      agentType: chosenAgent()?.agentType ?? FIRST_AGENT,
+      agentType,
+      ...(settings === undefined ? {} : { settings }),
       // A person who has removed the repository of the project wants none.
       ...(repository === null && project === null ? {} : { repository }),
       ...(project === null ? {} : { projectId: project.id }),
@@ -112,6 +116,7 @@ function NewTask(): JSX.Element {
             ))}
           </select>
         )}
+        {chosen !== undefined && <TaskSettingsButton agent={chosen} />}
         {project !== null && (
           <button type="button" class="agent-choice cut" title={text.leaveProject(project.name)} onClick={leaveProject}>
             {project.name} <Icon name="close" size={12} />
@@ -123,6 +128,7 @@ function NewTask(): JSX.Element {
           </button>
         )}
       </Composer>
+      {chosen !== undefined && <TaskSettings agent={chosen} />}
       {isChoosing && <Later load={loadRepositories} properties={{ onIssue: fill, onClose: () => setChoosing(false) }} />}
     </>
   );

@@ -1,5 +1,7 @@
 import type { JSX } from "preact";
+import { useState } from "preact/hooks";
 import type { Project, RepositoryReference } from "#sdk";
+import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { agents } from "../gateway/agents.ts";
 import { repositoryName } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
@@ -18,20 +20,27 @@ interface ProjectDialogProps {
 
 /** Creates a project, or changes it with what its new sessions begin with. */
 export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProps): JSX.Element {
-  const submit = async ({ name = "", description = "", agent = "", repository = "" }: Readonly<Record<string, string>>) => {
+  const [agentType, setAgentType] = useState(project?.agentType ?? "");
+  // The settings of one agent do not fit another.
+  const kept = agentType === (project?.agentType ?? "") ? project?.settings : undefined;
+  const submit = async ({ name = "", description = "", agent = "", repository = "", ...fields }: Readonly<Record<string, string>>) => {
+    const settings = agent === "" ? (kept ?? null) : settingsIn(fields);
     const reference = referenceIn(repository);
     const about = { name, description };
     await requested(async () => {
       if (project === undefined) {
         const defaults = { ...(agent === "" ? {} : { agentType: agent }), ...(reference === null ? {} : { repository: reference }) };
-        await rest.projects.create({ body: { ...about, ...defaults } });
+        await rest.projects.create({ body: { ...about, ...defaults, ...(settings === null ? {} : { settings }) } });
       } else {
-        await rest.projects.update({ projectId: project.id, body: { ...about, agentType: agent || null, repository: reference } });
+        await rest.projects.update({
+          projectId: project.id,
+          body: { ...about, agentType: agent || null, repository: reference, settings },
+        });
       }
     });
     onDone();
   };
-  const offered = (agents.value ?? []).map(({ agentType, title }) => [agentType, title] as const);
+  const offered = (agents.value ?? []).map((agent) => [agent.agentType, agent.title] as const);
   return (
     <Dialog title={project?.name ?? text.createProject} isForm onClose={onClose}>
       <Form action={project === undefined ? text.createProject : text.save} onSubmit={submit}>
@@ -44,7 +53,14 @@ export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProps):
           defaultValue={project?.description}
           autoComplete="off"
         />
-        <SelectField label={text.agent} name="agent" value={project?.agentType ?? ""} choices={[["", text.anyAgent], ...offered]} />
+        <SelectField
+          label={text.agent}
+          name="agent"
+          value={agentType}
+          choices={[["", text.anyAgent], ...offered]}
+          onChange={setAgentType}
+        />
+        {agentType !== "" && <SettingFields key={agentType} agentType={agentType} values={kept} />}
         <Field
           label={text.repository}
           hint={text.repositoryHint}

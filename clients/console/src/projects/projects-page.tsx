@@ -76,8 +76,9 @@ export function ProjectsPage(): JSX.Element {
 }
 
 /** Opens the field for a new task, with the defaults of a project. */
-function beginIn({ id, name, agentType, repository }: Project): void {
-  chosenProject.value = { id, name };
+function beginIn(project: Project): void {
+  const { agentType, repository } = project;
+  chosenProject.value = project;
   chosenRepository.value = repository ?? null;
   if (agentType !== undefined) prefer({ agent: agentType });
   open({ page: "home" });

@@ -85,6 +85,8 @@ export const text = {
   agentCommands: "Commands of the agent",
   mode: "Mode",
   agentOptions: "Options of the agent",
+  taskSettings: "Mode, model and options",
+  resetSettings: "Reset the agent's settings",
   archivedTakesNothing: "This session is archived. Unarchive it to continue.",
   onlyMembersWrite: "You can read this session. Members can write to the agent.",
 

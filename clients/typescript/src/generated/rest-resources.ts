@@ -673,6 +673,10 @@ export interface AgentsListParams {
   readonly cursor?: Cursor;
 }
 
+export interface AgentsSettingsParams {
+  readonly agentType: AgentType;
+}
+
 export interface AgentsCheckParams {
   readonly agentType: AgentType;
 }
@@ -2382,6 +2386,16 @@ export class AgentsRest {
    */
   list(input: AgentsListParams = {}, options?: RequestOptions): RestPages<AgentPage, Agent> {
     return this.#rest.pages<AgentPage, Agent>({"method":"GET","path":"/api/v1/agents","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
+   * tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
+   *
+   * Requires `session:create`. `GET /api/v1/agents/{agentType}/settings`.
+   */
+  settings(input: AgentsSettingsParams, options?: RequestOptions): Promise<Answer<AgentSettings>> {
+    return this.#rest.request<AgentSettings>({"method":"GET","path":"/api/v1/agents/{agentType}/settings","body":"json"}, input, options);
   }
 
   /**

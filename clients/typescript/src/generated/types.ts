@@ -232,6 +232,11 @@ export interface AgentSettingsPatch {
   modeId?: string;
   /** New values of options, by option ID. */
   options?: Record<string, OptionValue | boolean>;
+  /**
+   * True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
+   * applied. Fails with `TURN_IN_PROGRESS` while a turn is running or queued.
+   */
+  reset?: boolean;
 }
 
 /** A sign-in of an agent's program at its provider. */
@@ -1087,6 +1092,11 @@ export interface CreateSession {
    * not connected, and with `NOT_FOUND` if the repository does not exist.
    */
   repository?: RepositoryReference | null;
+  /**
+   * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
+   * agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
+   */
+  settings?: SettingValues;
   /** Custom data of the client. The gateway only stores it. */
   metadata?: Record<string, unknown>;
 }
@@ -3194,6 +3204,8 @@ export interface NewProject {
   agentType?: AgentType;
   /** Repository of new sessions, unless they name another one. */
   repository?: RepositoryReference;
+  /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. */
+  settings?: SettingValues;
 }
 
 /** Request body for creating or replacing a role. */
@@ -3249,6 +3261,11 @@ export interface NewSession {
    * not connected, and with `NOT_FOUND` if the repository does not exist.
    */
   repository?: RepositoryReference | null;
+  /**
+   * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
+   * agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
+   */
+  settings?: SettingValues;
   /** Custom data of the client. The gateway only stores it. */
   metadata?: Record<string, unknown>;
 }
@@ -3546,6 +3563,8 @@ export interface Project {
   agentType?: AgentType;
   /** Repository of new sessions, unless they name another one. */
   repository?: RepositoryReference;
+  /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. */
+  settings?: SettingValues;
   /** Creation time. */
   createdAt: Instant;
   /** User who created the project. */
@@ -3579,6 +3598,8 @@ export interface ProjectPatch {
   agentType?: AgentType | null;
   /** New repository of new sessions; null for none. */
   repository?: RepositoryReference | null;
+  /** New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole. */
+  settings?: SettingValues | null;
 }
 
 /** Text that a user sends to an agent. */
@@ -4745,6 +4766,14 @@ export interface SetOption {
   value: OptionValue | boolean;
 }
 
+/** Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. */
+export interface SettingValues {
+  /** ID of the mode. */
+  modeId?: string;
+  /** Values of options by option ID, for example `model`. */
+  options?: Record<string, OptionValue | boolean>;
+}
+
 /** Settings of the tenant. `config/*` on `/acp` accesses the same entries in the scope `tenant`. */
 export interface Settings {
   /** Values of any JSON type by key. */
@@ -4764,14 +4793,21 @@ export interface SettingsUpdated {
   seq: Seq;
   /** Time of the event, in Unix milliseconds. */
   ts: UnixMillis;
-  /** Available modes and the current one; null if the agent has no modes. */
+  /** Available modes and the current one; null if the agent has no modes or has not reported any yet. */
   modes: SessionModes | null;
   /** All options with their current values. */
   options: SessionOption[];
   /** Sign-in state. Absent if the agent reports none. */
   account?: AgentAccount;
-  /** User who made the change. Absent if the agent made it. */
+  /** User who made the change. Absent if the agent made it, or if it is the default of a project. */
   userId?: UserId;
+  /**
+   * Values that were chosen with this event, also if the agent had them before. The log of a session that is created with settings begins
+   * with such an event, before the agent has reported any.
+   */
+  chosen?: SettingValues;
+  /** True if the user has discarded all values that were chosen before. */
+  isReset?: boolean;
 }
 
 /** Data of entries about sign-ins. */

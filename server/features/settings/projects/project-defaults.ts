@@ -1,4 +1,5 @@
 import type { Project } from "../../../../generated/gateway/types.ts";
+import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { projectNamespace } from "../namespaces.ts";
 
@@ -11,9 +12,9 @@ export async function projectDefaults(
   store: Pick<ConfigStore, "tenant">,
   tenantId: string,
   projectId: string,
-): Promise<Pick<Project, "agentType" | "repository">> {
+): Promise<Pick<Project, "agentType" | "repository" | "settings">> {
   const tenant = await store.tenant(tenantId);
   const { entry } = await tenant.read(projectNamespace(tenantId, projectId), "project");
-  const { agentType, repository } = (entry?.value ?? {}) as Partial<Project>;
-  return { ...(agentType === undefined ? {} : { agentType }), ...(repository === undefined ? {} : { repository }) };
+  const { agentType, repository, settings } = (entry?.value ?? {}) as Partial<Project>;
+  return omitUndefined({ agentType, repository, settings });
 }

@@ -38,9 +38,9 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const tenant = await this.#tenant(membership);
     const places = placesOf(membership);
     const at = this.#instant();
-    const { name, description, metadata = {}, agentType, repository } = body;
+    const { name, description, metadata = {}, agentType, repository, settings } = body;
     if (agentType !== undefined) this.#options.catalogue.check(agentType);
-    const defaults = omitUndefined({ agentType, repository });
+    const defaults = omitUndefined({ agentType, repository, settings });
     const project: Project = { id, name, description, metadata, ...defaults, createdAt: at, createdBy: membership.userId, updatedAt: at };
     try {
       return created(`projects/${id}`, await writeRecord(tenant, places, id, project, 0, actorOf(membership)), project);
@@ -59,9 +59,9 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
   async update({ projectId: id, body, ...preconditions }: rest.ProjectsUpdateInput, { membership }: Call) {
     const tenant = await this.#tenant(membership);
     const places = placesOf(membership);
-    const { name, description, metadata, agentType, repository } = body;
+    const { name, description, metadata, agentType, repository, settings } = body;
     if (agentType != null) this.#options.catalogue.check(agentType);
-    const changes = omitUndefined({ name, description, metadata, agentType, repository });
+    const changes = omitUndefined({ name, description, metadata, agentType, repository, settings });
     return retryOnConflict(async () => {
       const before = await find(tenant, places, id);
       checkPreconditions(preconditions, before.version, "project");

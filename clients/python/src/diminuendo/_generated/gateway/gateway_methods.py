@@ -57,6 +57,7 @@ from .types import (
     SessionName,
     SessionUnarchived,
     SessionUpdated,
+    SettingValues,
     StateSnapshot,
     Triggered,
     TurnId,
@@ -140,6 +141,7 @@ class GatewayMethods(ABC):
         name: Optional[SessionName] = None,
         project_id: Optional[ProjectId] = None,
         repository: Union[Optional[RepositoryReference], Unset] = UNSET,
+        settings: Optional[SettingValues] = None,
         metadata: Optional[Mapping[str, Any]] = None,
     ) -> SessionCreated:
         """Creates a session. The agent is not started yet; the first turn starts it.
@@ -154,6 +156,8 @@ class GatewayMethods(ABC):
         - project_id: Project that the session belongs to. By default it belongs to none.
         - repository: Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
           not connected, and with `NOT_FOUND` if the repository does not exist.
+        - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
+          agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
         """
         reply: SessionCreated = await self.request(
@@ -164,6 +168,7 @@ class GatewayMethods(ABC):
                     "agentType": agent_type,
                     "name": name,
                     "projectId": project_id,
+                    "settings": settings,
                     "metadata": metadata,
                 },
                 {

@@ -211,6 +211,7 @@ from .types import (
     SessionId,
     SessionName,
     SessionPage,
+    SettingValues,
     Settings,
     SignInProvider,
     SignInProviderName,
@@ -640,6 +641,7 @@ class SessionsOperations:
         name: Optional[SessionName] = None,
         project_id: Optional[ProjectId] = None,
         repository: Union[Optional[RepositoryReference], Unset] = UNSET,
+        settings: Optional[SettingValues] = None,
         metadata: Optional[Mapping[str, Any]] = None,
     ) -> Versioned[Session]:
         """Creates a session. Its agent starts with the first turn. Fails with `AGENT_NOT_FOUND` if the agent type is unknown.
@@ -656,6 +658,8 @@ class SessionsOperations:
         - project_id: Project that the session belongs to.
         - repository: Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
           not connected, and with `NOT_FOUND` if the repository does not exist.
+        - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
+          agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
         """
         request = Request(
@@ -675,6 +679,7 @@ class SessionsOperations:
                     "agentType": agent_type,
                     "name": name,
                     "projectId": project_id,
+                    "settings": settings,
                     "metadata": metadata,
                 },
                 {
@@ -1563,6 +1568,7 @@ class SessionSettingsOperations:
         session_id: SessionId,
         mode_id: Optional[str] = None,
         options: Optional[Mapping[str, Union[OptionValue, bool]]] = None,
+        reset: Optional[bool] = None,
     ) -> AgentSettings:
         """Changes the mode or options of a session's agent, and returns its settings after the change. Starts the agent if necessary. If the
         agent does not have one of the settings, none is changed.
@@ -1573,6 +1579,8 @@ class SessionSettingsOperations:
 
         - mode_id: ID of the new mode.
         - options: New values of options, by option ID.
+        - reset: True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
+          applied. Fails with `TURN_IN_PROGRESS` while a turn is running or queued.
         """
         request = Request(
             "PATCH",
@@ -1585,6 +1593,7 @@ class SessionSettingsOperations:
                 {
                     "modeId": mode_id,
                     "options": options,
+                    "reset": reset,
                 },
             ),
         )
@@ -2377,6 +2386,27 @@ class AgentsOperations:
         )
         return pages(self._requester, request)
 
+    async def settings(
+        self,
+        *,
+        agent_type: AgentType,
+    ) -> AgentSettings:
+        """Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
+        tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
+
+        `GET /api/v1/agents/{agentType}/settings`. Requires `session:create`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agents/{agentType}/settings",
+            path_parameters={
+                "agentType": agent_type,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: AgentSettings = answer.body
+        return body
+
     async def check(
         self,
         *,
@@ -3104,6 +3134,7 @@ class ProjectsOperations:
         metadata: Optional[Mapping[str, Any]] = None,
         agent_type: Optional[AgentType] = None,
         repository: Optional[RepositoryReference] = None,
+        settings: Optional[SettingValues] = None,
     ) -> Versioned[Project]:
         """Creates a project.
 
@@ -3118,6 +3149,7 @@ class ProjectsOperations:
         - metadata: Custom data of the client. The gateway only stores it. Empty by default.
         - agent_type: Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
         - repository: Repository of new sessions, unless they name another one.
+        - settings: Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.
         """
         request = Request(
             "POST",
@@ -3139,6 +3171,7 @@ class ProjectsOperations:
                     "metadata": metadata,
                     "agentType": agent_type,
                     "repository": repository,
+                    "settings": settings,
                 },
             ),
         )
@@ -3175,6 +3208,7 @@ class ProjectsOperations:
         metadata: Optional[Mapping[str, Any]] = None,
         agent_type: Union[Optional[AgentType], Unset] = UNSET,
         repository: Union[Optional[RepositoryReference], Unset] = UNSET,
+        settings: Union[Optional[SettingValues], Unset] = UNSET,
     ) -> Versioned[Project]:
         """Updates a project. Omitted fields stay unchanged. Fails with `NOT_FOUND` if the project does not exist.
 
@@ -3188,6 +3222,7 @@ class ProjectsOperations:
         - metadata: Custom data of the client. Replaces the previous data as a whole.
         - agent_type: New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
         - repository: New repository of new sessions; null for none.
+        - settings: New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole.
         """
         request = Request(
             "PATCH",
@@ -3212,6 +3247,7 @@ class ProjectsOperations:
                 {
                     "agentType": agent_type,
                     "repository": repository,
+                    "settings": settings,
                 },
             ),
         )

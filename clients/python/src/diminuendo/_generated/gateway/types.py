@@ -803,6 +803,10 @@ class AgentSettingsPatch(TypedDict):
     """ID of the new mode."""
     options: NotRequired[dict[str, Union[OptionValue, bool]]]
     """New values of options, by option ID."""
+    reset: NotRequired[bool]
+    """True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
+    applied. Fails with `TURN_IN_PROGRESS` while a turn is running or queued.
+    """
 
 
 Uuid: TypeAlias = str
@@ -2042,6 +2046,15 @@ class RepositoryReference(TypedDict):
     """Branch or tag to check out. By default the repository's default branch."""
 
 
+class SettingValues(TypedDict):
+    """Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer."""
+
+    modeId: NotRequired[str]
+    """ID of the mode."""
+    options: NotRequired[dict[str, Union[OptionValue, bool]]]
+    """Values of options by option ID, for example `model`."""
+
+
 class CreateSession(TypedDict):
     """Creates a session. The agent is not started yet; the first turn starts it."""
 
@@ -2059,6 +2072,10 @@ class CreateSession(TypedDict):
     repository: NotRequired[Optional[RepositoryReference]]
     """Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
     not connected, and with `NOT_FOUND` if the repository does not exist.
+    """
+    settings: NotRequired[SettingValues]
+    """Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
+    agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
     """
     metadata: NotRequired[dict[str, Any]]
     """Custom data of the client. The gateway only stores it."""
@@ -2629,13 +2646,19 @@ class SettingsUpdated(TypedDict):
     ts: UnixMillis
     """Time of the event, in Unix milliseconds."""
     modes: Optional[SessionModes]
-    """Available modes and the current one; null if the agent has no modes."""
+    """Available modes and the current one; null if the agent has no modes or has not reported any yet."""
     options: list[SessionOption]
     """All options with their current values."""
     account: NotRequired[AgentAccount]
     """Sign-in state. Absent if the agent reports none."""
     userId: NotRequired[UserId]
-    """User who made the change. Absent if the agent made it."""
+    """User who made the change. Absent if the agent made it, or if it is the default of a project."""
+    chosen: NotRequired[SettingValues]
+    """Values that were chosen with this event, also if the agent had them before. The log of a session that is created with settings begins
+    with such an event, before the agent has reported any.
+    """
+    isReset: NotRequired[bool]
+    """True if the user has discarded all values that were chosen before."""
 
 
 class UsageUpdated(TypedDict):
@@ -4430,6 +4453,8 @@ class NewProject(TypedDict):
     """Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it."""
     repository: NotRequired[RepositoryReference]
     """Repository of new sessions, unless they name another one."""
+    settings: NotRequired[SettingValues]
+    """Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names."""
 
 
 class NewRole(TypedDict):
@@ -4561,6 +4586,10 @@ class NewSession(TypedDict):
     repository: NotRequired[Optional[RepositoryReference]]
     """Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
     not connected, and with `NOT_FOUND` if the repository does not exist.
+    """
+    settings: NotRequired[SettingValues]
+    """Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
+    agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
     """
     metadata: NotRequired[dict[str, Any]]
     """Custom data of the client. The gateway only stores it."""
@@ -4803,6 +4832,8 @@ class Project(TypedDict):
     """Agent type of new sessions, unless they name another one."""
     repository: NotRequired[RepositoryReference]
     """Repository of new sessions, unless they name another one."""
+    settings: NotRequired[SettingValues]
+    """Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names."""
     createdAt: Instant
     """Creation time."""
     createdBy: UserId
@@ -4832,6 +4863,8 @@ class ProjectPatch(TypedDict):
     """New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it."""
     repository: NotRequired[Optional[RepositoryReference]]
     """New repository of new sessions; null for none."""
+    settings: NotRequired[Optional[SettingValues]]
+    """New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole."""
 
 
 class PurgeProgress(TypedDict):

@@ -1,0 +1,32 @@
+import type { NewSession, RestClient } from "#sdk";
+import { readSettings, SETTING_OPTIONS } from "./agent-settings.ts";
+import type { Options } from "./arguments.ts";
+import type { OptionValues } from "./command-line.ts";
+import { defaultAgent } from "./default-agent.ts";
+import { readRepository } from "./repository.ts";
+import { REPOSITORY_OPTION } from "./shared-options.ts";
+
+/** Options that describe a new session. */
+export const NEW_SESSION_OPTIONS = {
+  agent: {
+    type: "string",
+    value: "TYPE",
+    about: "agent of the new session, as listed by diminuendo agents (default: that of the gateway)",
+  },
+  name: { type: "string", value: "NAME", about: "name of the new session" },
+  project: { type: "string", value: "ID", about: "project of the new session, whose agent, settings and repository are the defaults" },
+  repository: REPOSITORY_OPTION,
+  ...SETTING_OPTIONS,
+} as const satisfies Options;
+
+/** Returns the request for the session that the options describe. @throws UsageError */
+export async function newSession(rest: RestClient, options: OptionValues<typeof NEW_SESSION_OPTIONS>): Promise<NewSession> {
+  const { name, project: projectId, repository } = options;
+  return {
+    ...readSettings(options),
+    ...(name === undefined ? {} : { name }),
+    ...(projectId === undefined ? {} : { projectId }),
+    ...(repository === undefined ? {} : { repository: readRepository(repository) }),
+    agentType: options.agent ?? (await defaultAgent(rest, projectId)),
+  };
+}

@@ -1,0 +1,104 @@
+import type { AgentCheck, AgentSettings, SettingValues } from "../../../generated/gateway/types.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { AgentContext, AgentRuntime } from "../../agents/runtime/agent-runtime.ts";
+import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Membership } from "../../core/request/membership.ts";
+import { SecretValues } from "../../core/security/secret-values.ts";
+import { BoundedMap } from "../../core/util/bounded-map.ts";
+import type { AgentChecks } from "./agent-checks.ts";
+import { NO_CHOICES, wantedSettings } from "./chosen-settings.ts";
+import { redactedContext } from "./redacted-context.ts";
+import { SettingsRestorer } from "./settings-restorer.ts";
+
+/** Time for which the settings of an agent are kept, in ms. */
+const CACHE_MS = 10 * 60_000;
+const MAX_CACHED = 200;
+
+type Caller = Pick<Membership, "tenantId" | "userId">;
+
+interface Offer {
+  readonly settings: AgentSettings;
+  /** Reason why the defaults of the agent's entry cannot be applied; null if they can. */
+  readonly failure: TurnFailure | null;
+}
+
+export interface OfferedSettingsOptions {
+  readonly catalogue: Pick<AgentCatalogue, "settings">;
+  readonly checks: Pick<AgentChecks, "check">;
+  /** Removes what a runtime keeps for a session outside of its folder. */
+  readonly release: (sessionId: string) => Promise<void> | undefined;
+  readonly now: () => number;
+}
+
+/** Finds out which modes and options agents offer, by starting them without a session. */
+export class OfferedSettings {
+  readonly #options: OfferedSettingsOptions;
+  /** By tenant and agent type, because the models can depend on the tenant's key. */
+  readonly #cache = new BoundedMap<string, { readonly offer: Promise<Offer>; readonly expiresAt: number }>(MAX_CACHED);
+
+  constructor(options: OfferedSettingsOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the settings of an agent in a new session. @throws GatewayError AGENT_NOT_FOUND, AGENT_UNAVAILABLE */
+  async read(agentType: string, caller: Caller): Promise<AgentSettings> {
+    const key = `${caller.tenantId}/${agentType}`;
+    const now = this.#options.now();
+    const cached = this.#cache.get(key);
+    const entry =
+      cached !== undefined && cached.expiresAt > now ? cached : { offer: this.#ask(agentType, caller), expiresAt: now + CACHE_MS };
+    this.#cache.set(key, entry);
+    try {
+      return (await entry.offer).settings;
+    } catch (error) {
+      this.#cache.delete(key);
+      throw error;
+    }
+  }
+
+  /** Tests an agent like `AgentChecks`, and whether it accepts the defaults of its entry. */
+  async check(agentType: string, caller: Caller): Promise<AgentCheck> {
+    const { checks, catalogue } = this.#options;
+    const result = await checks.check(agentType, caller);
+    if (!result.ready || catalogue.settings(agentType) === undefined) return result;
+    const failure = await this.#ask(agentType, caller).then(
+      (offer) => offer.failure,
+      ({ code, message }: GatewayError) => ({ code, message }),
+    );
+    return failure === null ? result : { ...result, ready: false, ...failure };
+  }
+
+  async #ask(agentType: string, caller: Caller): Promise<Offer> {
+    const { checks, catalogue, release } = this.#options;
+    let offer: Offer | undefined;
+    const { message = "" } = await checks.check(agentType, caller, async (runtime, context) => {
+      try {
+        offer = await offerOf(runtime, context, catalogue.settings(agentType));
+      } finally {
+        await release(context.sessionId);
+      }
+    });
+    if (offer === undefined) throw new GatewayError("AGENT_UNAVAILABLE", message);
+    return offer;
+  }
+}
+
+/** Starts an agent with the defaults of its entry, and shuts it down. */
+async function offerOf(runtime: AgentRuntime, context: AgentContext, defaults: SettingValues | undefined): Promise<Offer> {
+  let settings: AgentSettings = { modes: null, options: [], commands: [] };
+  const restorer = new SettingsRestorer(wantedSettings(NO_CHOICES, defaults), ({ modes, options }) => {
+    settings = { ...settings, modes, options: [...options] };
+  });
+  const listening: AgentContext = {
+    ...context,
+    settingsChanged: (reported) => restorer.settingsChanged(reported),
+    commandsChanged: (commands) => {
+      settings = { ...settings, commands: [...commands] };
+    },
+  };
+  const redacted = redactedContext(listening, new SecretValues(context.provisions.secrets));
+  const instance = await restorer.start(() => runtime.start(redacted), context.signal, () => undefined);
+  await instance.close();
+  return { settings, failure: restorer.failure };
+}

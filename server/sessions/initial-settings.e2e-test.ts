@@ -1,0 +1,56 @@
+import { expect, test } from "vitest";
+import type { AgentSettings, Project, Session } from "../../generated/gateway/types.ts";
+import { AgentCatalogue } from "../agents/catalogue.ts";
+import { startTestGateway } from "../test/fixtures/test-gateway.ts";
+
+const DEMO = { runtime: "demo", script: "coding-agent" } as const;
+const CATALOGUE = new AgentCatalogue({
+  coder: { ...DEMO, settings: { modeId: "auto", options: { greeting: "good-day", comment: false } } },
+  misspelt: { ...DEMO, settings: { modeId: "atuo" } },
+});
+
+async function start() {
+  const gateway = await startTestGateway({ catalogue: CATALOGUE });
+  const client = await gateway.connect();
+  const call = async <Body>(method: string, path: string, body?: object) =>
+    (await (await gateway.request(method, `/api/v1/${path}`, body === undefined ? {} : { body })).json()) as Body;
+  const create = async (body: object) => (await call<Session>("POST", "sessions", body)).id;
+  /** Runs a turn. Returns the values of the agent, or the error of the turn. */
+  const run = async (sessionId: string) => {
+    await client.join(sessionId);
+    const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "/plan" }, "ack");
+    const end = await client.turnEnd(turnId);
+    return end.type === "turn_error" ? end.message : valuesIn(await call("GET", `sessions/${sessionId}/settings`));
+  };
+  return { call, create, run };
+}
+
+function valuesIn({ modes, options }: AgentSettings): unknown[] {
+  return [modes?.currentModeId, ...options.map(({ value }) => value)];
+}
+
+test("the session takes precedence over its project, and that over the catalogue", async () => {
+  const { call, create, run } = await start();
+  expect(valuesIn(await call("GET", "agents/coder/settings"))).toEqual(["auto", "good-day", false]);
+  const settings = { modeId: "ask", options: { comment: true } };
+  const { id: projectId } = await call<Project>("POST", "projects", { name: "Website", agentType: "coder", settings });
+  const sessionId = await create({ projectId, settings: { options: { comment: false } } });
+  const fork = await call<Session>("POST", `sessions/${sessionId}/fork`, {});
+  await call("PATCH", `projects/${projectId}`, { settings: { modeId: "auto" } });
+  expect(await run(sessionId)).toEqual(["ask", "good-day", false]);
+  expect(await run(fork.id)).toEqual(["ask", "good-day", false]);
+  expect(await run(await create({ projectId, agentType: "coding-agent" }))).toEqual(["ask", "hello", true]);
+});
+
+test("a value that is not on offer fails turns with the values that are, until it is replaced or reset", async () => {
+  const { call, create, run } = await start();
+  const sessionId = await create({ agentType: "coding-agent", settings: { options: { greeting: "hi", volume: "11" } } });
+  expect(await run(sessionId)).toContain('"greeting" could not be set to "hi". It offers: hello, good-day.');
+  await call("PATCH", `sessions/${sessionId}/settings`, { options: { greeting: "hello" } });
+  expect(await run(sessionId)).toContain("Its options are: greeting, comment.");
+  await call("PATCH", `sessions/${sessionId}/settings`, { reset: true, modeId: "auto" });
+  expect(await run(sessionId)).toEqual(["auto", "hello", true]);
+  expect(await run(await create({ agentType: "echo", settings: { modeId: "plan" } }))).toContain("It has no modes.");
+  expect(await call("POST", "agents/coder/check")).toMatchObject({ ready: true });
+  expect(await call("POST", "agents/misspelt/check")).toMatchObject({ ready: false, message: expect.stringContaining("ask, auto") });
+});
