@@ -31,6 +31,16 @@ test("the list tells default, model, price and what is missing, in 80 characters
   ]);
 });
 
+test("each model of an agent has a line with its own price", () => {
+  const models = [
+    { model: "claude-sonnet-5-5", title: "Sonnet", pricing: { inputTokens: "3", cacheWriteTokens: "3.75" } },
+    { model: "small", title: "Small", pricing: { inputTokens: "1" } },
+  ];
+  const [, first, second] = agentList([{ ...assistant, models }]).split("\n");
+  expect(first).toContain("  3 in, 0 out, 3.75 cache write  ");
+  expect(second).toMatch(/^ +small +1 in, 0 out/);
+});
+
 test.each([
   [{ reserve: "5", turn: "2" }, "2 a turn"],
   [{ reserve: "5", turn: "2", outputTokens: "1" }, "2 a turn, 0 in, 1 out"],

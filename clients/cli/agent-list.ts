@@ -1,4 +1,4 @@
-import type { Agent, AgentPricing } from "#sdk";
+import type { Agent, AgentPricing, TokenPricing } from "#sdk";
 import { columns } from "./output.ts";
 import { oneLine } from "./style.ts";
 
@@ -6,14 +6,20 @@ const MODEL_LENGTH = 24;
 const DESCRIPTION_LENGTH = 200;
 const PROBLEM_LENGTH = 500;
 
-/** Formats agents, one in a line, and below them what they lack. Pure. @param width columns of the terminal */
+/** Formats agents, each model in a line, and below them what they lack. Pure. @param width columns of the terminal */
 export function agentList(agents: readonly Agent[], width?: number): string {
-  const rows = agents.map(({ agentType, isDefault, model, pricing, description, title }) => [
-    isDefault ? `${agentType} (default)` : agentType,
-    model === undefined ? "-" : oneLine(model, MODEL_LENGTH),
-    pricing === undefined ? "free" : priceOf(pricing),
-    oneLine(description || title, DESCRIPTION_LENGTH),
-  ]);
+  const rows = agents.flatMap(({ agentType, isDefault, model, models = [], pricing, description, title }) => {
+    const price = (tokens?: TokenPricing) => (pricing === undefined ? "free" : priceOf(pricing, tokens ?? pricing));
+    return [
+      [
+        isDefault ? `${agentType} (default)` : agentType,
+        model === undefined ? "-" : oneLine(model, MODEL_LENGTH),
+        price(models[0]?.pricing),
+        oneLine(description || title, DESCRIPTION_LENGTH),
+      ],
+      ...models.slice(1).map((other) => ["", oneLine(other.model, MODEL_LENGTH), price(other.pricing), ""]),
+    ];
+  });
   const problems = agents.flatMap(({ agentType, problem }) =>
     problem === undefined ? [] : [`${agentType}: ${oneLine(problem, PROBLEM_LENGTH)}`],
   );
@@ -21,10 +27,13 @@ export function agentList(agents: readonly Agent[], width?: number): string {
   return [table, ...(problems.length === 0 ? [] : ["", ...problems])].join("\n");
 }
 
-function priceOf({ turn = "0", inputTokens = "0", outputTokens = "0" }: AgentPricing): string {
+function priceOf({ turn = "0" }: AgentPricing, tokens: TokenPricing): string {
+  const { inputTokens = "0", outputTokens = "0", cachedInputTokens, cacheWriteTokens } = tokens;
   const parts = [
     ...(Number(turn) === 0 ? [] : [`${turn} a turn`]),
     ...(Number(inputTokens) === 0 && Number(outputTokens) === 0 ? [] : [`${inputTokens} in, ${outputTokens} out`]),
+    ...(cachedInputTokens === undefined ? [] : [`${cachedInputTokens} cached`]),
+    ...(cacheWriteTokens === undefined ? [] : [`${cacheWriteTokens} cache write`]),
   ];
   return parts.length === 0 ? "by use" : parts.join(", ");
 }

@@ -201,8 +201,9 @@ function paintDiff({ kind, text }: DiffLine, style: Style): string {
   }
 }
 
-function usage({ inputTokens, outputTokens, cost, credits, unchargedCredits }: TurnUsage): string {
+function usage({ inputTokens, cacheWriteTokens, outputTokens, cost, credits, unchargedCredits }: TurnUsage): string {
   const price = credits !== undefined ? `, ${credits} credits` : cost === undefined ? "" : `, ${cost.amount} ${cost.currency}`;
   const uncharged = unchargedCredits === undefined ? "" : `, ${unchargedCredits} credits (not charged)`;
-  return `${inputTokens} tokens in, ${outputTokens} out${price}${uncharged}`;
+  const written = cacheWriteTokens === undefined ? "" : ` (${cacheWriteTokens} written to the cache)`;
+  return `${inputTokens} tokens in${written}, ${outputTokens} out${price}${uncharged}`;
 }

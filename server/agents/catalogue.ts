@@ -3,7 +3,7 @@ import { GatewayError } from "../core/request/gateway-error.ts";
 import { type AgentEnvironment, problemOf } from "./agent-problems.ts";
 import { type DrivenAgent, drivenAgent } from "./driven-agent.ts";
 import { ModelClient } from "./model/model-client.ts";
-import { endpointOf, modelsOf } from "./model/model-entry.ts";
+import { endpointOf, offeredModels } from "./model/model-entry.ts";
 import { addressOf } from "./model/providers.ts";
 import type { FirstTurn } from "./model/session-title.ts";
 import type { Podium } from "./podium/podium.ts";
@@ -57,7 +57,6 @@ export class AgentCatalogue {
     const defaultType = this.defaultType();
     const agents = [...this.#entries].map(([agentType, entry]): Agent => {
       const { title = agentType, description = "", runtime, pricing } = entry;
-      const models = runtime === "ensemble" ? modelsOf(entry).map(({ model }) => model) : [];
       return {
         agentType,
         title,
@@ -65,8 +64,7 @@ export class AgentCatalogue {
         runtime: runtime === "demo" ? "demo" : "acp",
         kind: runtime,
         isDefault: agentType === defaultType,
-        ...(runtime === "ensemble" ? { model: entry.model } : {}),
-        ...(models.length > 1 ? { models } : {}),
+        ...(runtime === "ensemble" ? { model: entry.model, models: offeredModels(entry) } : {}),
         ...(pricing === undefined ? {} : { pricing }),
       };
     });

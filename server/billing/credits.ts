@@ -1,5 +1,6 @@
 import type { AgentPricing, ModelUsage, TokenPricing, TurnUsage } from "../../generated/gateway/types.ts";
 import { fromScaled, toScaled } from "../core/util/decimal.ts";
+import { pricingOf } from "../core/util/model-pricing.ts";
 
 /** Decimal places of a credit in the ledger. */
 const CREDIT_PLACES = 6;
@@ -54,15 +55,6 @@ export function costsCredits(pricing: AgentPricing | undefined): boolean {
 
 function limited(cost: bigint): number {
   return Number(cost < LARGEST_COST ? cost : LARGEST_COST);
-}
-
-/** Returns the price of a model: that of the longest name in the catalogue with which the name of the model begins. */
-function pricingOf(pricing: AgentPricing, model: string): TokenPricing {
-  let [longest, found]: [string, TokenPricing] = ["", pricing];
-  for (const [name, price] of Object.entries(pricing.models ?? {})) {
-    if (model.startsWith(name) && name.length > longest.length) [longest, found] = [name, price];
-  }
-  return found;
 }
 
 function tokenCost(

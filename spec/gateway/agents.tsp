@@ -302,6 +302,18 @@ union AgentKind {
   "podium",
 }
 
+/** A language model that an agent offers. */
+model AgentModel {
+  /** Name of the model, and value of the session's option `model`. */
+  `model`: string;
+
+  /** Display name. */
+  title: string;
+
+  /** Price of the model's tokens. Absent if the agent's turns are free. */
+  pricing?: TokenPricing;
+}
+
 /** An agent that sessions can be created with. */
 model Agent {
   agentType: AgentType;
@@ -324,8 +336,8 @@ model Agent {
   /** Name of the language model. Absent if the agent chooses it by itself. */
   `model`?: string;
 
-  /** Names of the language models among which a session can choose, `model` first. Absent if the catalogue lists no choice. */
-  models?: string[];
+  /** Language models that a session can use, `model` first. Absent if the agent chooses its model by itself. */
+  models?: AgentModel[];
 
   /** Price of the agent's turns. Absent if they are free. */
   pricing?: AgentPricing;

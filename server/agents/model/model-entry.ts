@@ -1,6 +1,7 @@
 import { validateHeaderName, validateHeaderValue } from "node:http";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { EnsembleAgent, ModelChoice } from "../../../generated/gateway/types.ts";
+import type { AgentModel, EnsembleAgent, ModelChoice } from "../../../generated/gateway/types.ts";
+import { pricingOf } from "../../core/util/model-pricing.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { headerSecrets } from "../secret-variables.ts";
@@ -16,6 +17,15 @@ export function modelsOf(entry: EnsembleAgent): [ModelChoice, ...ModelChoice[]] 
   const inherited = omitUndefined({ contextTokens, outputTokens, reasoningEffort });
   const first = { ...inherited, ...omitUndefined({ deployment }), model, ...models.find((choice) => choice.model === model) };
   return [first, ...models.filter((choice) => choice.model !== model).map((choice) => ({ ...inherited, ...choice }))];
+}
+
+/** Returns the public description of an entry's models. Pure. */
+export function offeredModels(entry: EnsembleAgent): AgentModel[] {
+  return modelsOf(entry).map(({ model, title = model }) => {
+    if (entry.pricing === undefined) return { model, title };
+    const { inputTokens, cachedInputTokens, cacheWriteTokens, outputTokens } = pricingOf(entry.pricing, model);
+    return { model, title, pricing: omitUndefined({ inputTokens, cachedInputTokens, cacheWriteTokens, outputTokens }) };
+  });
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Agent, AgentCheck, AgentPricing } from "#sdk";
+import type { Agent, AgentCheck, AgentPricing, TokenPricing } from "#sdk";
 import { accountText } from "../../../shared/account-text.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
@@ -40,7 +40,7 @@ function Agents(): JSX.Element {
 type Test = "running" | Pick<AgentCheck, "ready" | "message" | "account">;
 
 function AgentRow({ agent, maySignIn }: { agent: Agent; maySignIn: boolean }): JSX.Element {
-  const { agentType, title, description, problem } = agent;
+  const { agentType, title, description, problem, models = [], pricing } = agent;
   const [test, setTest] = useState<Test | null>(null);
   const [isSigningIn, setSigningIn] = useState(false);
   const closeSignIn = () => {
@@ -61,6 +61,11 @@ function AgentRow({ agent, maySignIn }: { agent: Agent; maySignIn: boolean }): J
         <span dir="auto">{title}</span> <code class="soft">{agentType}</code>
         {description !== "" && <p class="soft">{description}</p>}
         <p class="soft">{factsOf(agent).join(" · ")}</p>
+        {models.slice(1).map((other) => (
+          <p key={other.model} class="soft">
+            {text.otherModel(other.title)} · {priceOf(pricing, other.pricing)}
+          </p>
+        ))}
         {test === null && problem !== undefined && <p class="bad">{problem}</p>}
         <div role="status">
           {test === "running" && <p class="soft">{text.testing}</p>}
@@ -85,14 +90,20 @@ function AgentRow({ agent, maySignIn }: { agent: Agent; maySignIn: boolean }): J
   );
 }
 
-function factsOf({ kind, model, pricing }: Agent): string[] {
-  return [text.kinds[kind] ?? kind, ...(model === undefined ? [] : [model]), pricing === undefined ? text.free : priceOf(pricing)];
+function factsOf({ kind, models: [first] = [], pricing }: Agent): string[] {
+  return [text.kinds[kind] ?? kind, ...(first === undefined ? [] : [first.title]), priceOf(pricing, first?.pricing)];
 }
 
-function priceOf({ turn = "0", inputTokens = "0", outputTokens = "0" }: AgentPricing): string {
+/** @param tokens price of one of the agent's models */
+function priceOf(pricing: AgentPricing | undefined, tokens: TokenPricing | undefined): string {
+  if (pricing === undefined) return text.free;
+  const { turn = "0" } = pricing;
+  const { inputTokens = "0", outputTokens = "0", cachedInputTokens, cacheWriteTokens } = tokens ?? pricing;
   const parts = [
     ...(Number(turn) === 0 ? [] : [text.perTurn(turn)]),
     ...(Number(inputTokens) === 0 && Number(outputTokens) === 0 ? [] : [text.perTokens(inputTokens, outputTokens)]),
+    ...(cachedInputTokens === undefined ? [] : [text.perCacheRead(cachedInputTokens)]),
+    ...(cacheWriteTokens === undefined ? [] : [text.perCacheWrite(cacheWriteTokens)]),
   ];
   return parts.length === 0 ? text.priced : parts.join(", ");
 }

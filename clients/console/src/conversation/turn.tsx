@@ -218,13 +218,13 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
       </div>
     );
   }
-  const { inputTokens, outputTokens, cost, credits, unchargedCredits } = end.usage;
+  const { inputTokens, cachedInputTokens = 0, cacheWriteTokens = 0, outputTokens, cost, credits, unchargedCredits } = end.usage;
   const reason = end.type === "turn_stopped" ? text.stopped : text.endings[end.stopReason];
   const price = credits !== undefined ? text.credits(credits) : cost === undefined ? "" : `${cost.amount} ${cost.currency}`;
   const facts = [reason, took, text.tokens(inputTokens + outputTokens), price, unchargedCredits && text.unchargedCredits(unchargedCredits)];
   return (
     <footer class="turn-end">
-      <span>{facts.filter(Boolean).join(" · ")}</span>
+      <span title={text.cacheUse(cachedInputTokens, cacheWriteTokens)}>{facts.filter(Boolean).join(" · ")}</span>
       {written !== "" && <CopyButton content={written} label={text.copyAnswer} />}
       {rewindButton}
     </footer>

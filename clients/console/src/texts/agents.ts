@@ -21,5 +21,8 @@ export const agentsText = {
   priced: "charged by use",
   perTurn: (credits: string) => `${credits} credits a turn`,
   perTokens: (input: string, output: string) => `${input} credits for 1,000 input tokens, ${output} for output`,
+  perCacheRead: (credits: string) => `${credits} for cache reads`,
+  perCacheWrite: (credits: string) => `${credits} for cache writes`,
+  otherModel: (title: string) => `or ${title}`,
   kinds: { demo: "Demo", acp: "Program", ensemble: "Language model", podium: "Podium" } as Readonly<Record<string, string>>,
 } as const;

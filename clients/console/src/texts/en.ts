@@ -56,7 +56,7 @@ export const text = {
   exampleTasks: ["Write a program that greets people", "/plan a program for a party", "/hello Grace Hopper"],
   modelTasks: ["Write a program that greets people", "Explain the files in this workspace", "Write tests for a function that I paste"],
   onlyDemos:
-    "These agents only play a demonstration. Start the gateway with ANTHROPIC_API_KEY, OPENAI_API_KEY or OLLAMA_HOST to work with a language model.",
+    "These agents only play a demonstration. Start the gateway with ANTHROPIC_API_KEY, OPENAI_API_KEY, GEMINI_API_KEY or OLLAMA_HOST to work with a language model.",
   agentIsReady: (title: string, description: string) => `${title} is ready. ${description}`,
 
   // Text field
@@ -188,6 +188,8 @@ export const text = {
   changes: { created: "new", modified: "changed", deleted: "deleted" },
   emptyPanel: "The agent's plan and the files that it changes appear here.",
   usage: "Usage",
+  cacheUse: (read: number, written: number) =>
+    read + written === 0 ? undefined : `${count(read, "token", "tokens")} read from the cache, ${number(written)} written to it`,
   tokensInOut: (input: number, output: number) => `${count(input, "token", "tokens")} in, ${number(output)} out`,
   moreActions: "More actions",
   name: "Name",

@@ -604,6 +604,17 @@ class TokenPricing(TypedDict):
     """Credits for 1,000 output tokens."""
 
 
+class AgentModel(TypedDict):
+    """A language model that an agent offers."""
+
+    model: str
+    """Name of the model, and value of the session's option `model`."""
+    title: str
+    """Display name."""
+    pricing: NotRequired[TokenPricing]
+    """Price of the model's tokens. Absent if the agent's turns are free."""
+
+
 class AgentPricing(TypedDict):
     """Price of an agent's turns in credits. Tenants that were never granted credits are not charged, but their limits apply."""
 
@@ -647,8 +658,8 @@ class Agent(TypedDict):
     """True for the agent that clients propose for new sessions."""
     model: NotRequired[str]
     """Name of the language model. Absent if the agent chooses it by itself."""
-    models: NotRequired[list[str]]
-    """Names of the language models among which a session can choose, `model` first. Absent if the catalogue lists no choice."""
+    models: NotRequired[list[AgentModel]]
+    """Language models that a session can use, `model` first. Absent if the agent chooses its model by itself."""
     pricing: NotRequired[AgentPricing]
     """Price of the agent's turns. Absent if they are free."""
     problem: NotRequired[str]
