@@ -85,6 +85,7 @@ import "./requirements/turns.tsp";
 import "./requirements/turn-ends.tsp";
 import "./requirements/rest.tsp";
 import "./requirements/acp.tsp";
+import "./requirements/agent-models.tsp";
 import "./requirements/agent-retries.tsp";
 import "./requirements/agent-starts.tsp";
 import "./requirements/separated-text.tsp";

@@ -28,7 +28,14 @@ export function agentsFile(modelUrl: string, script: string = AGENT): Record<str
       startMs: 5000,
     },
     "slow-start": { ...scripted, args: [script, "--slow-start"], title: "Reports a download, then becomes ready" },
-    "rate-limited": { runtime: "ensemble", api: "openai", url: modelUrl, model: "limited", title: "Waits for its model" },
+    "rate-limited": {
+      runtime: "ensemble",
+      api: "openai",
+      url: modelUrl,
+      model: "limited",
+      models: [{ model: "larger" }],
+      title: "Waits for its model",
+    },
     costly: { runtime: "demo", script: "echo", title: "Costs credits", pricing: { reserve: "5", turn: "5" } },
   };
 }

@@ -14,6 +14,7 @@ import type {
   AgentAccount,
   AgentCheck,
   AgentCommand,
+  AgentModel,
   AgentPage,
   AgentPricing,
   AgentRetrying,
@@ -1354,7 +1355,7 @@ export function serializeSessionRepository(value: SessionRepository): string {
 export function serializeAgent(value: Agent): string {
   let json = "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"title\":" + JSON.stringify(value.title) + ",\"description\":" + JSON.stringify(value.description) + ",\"runtime\":\"" + value.runtime + "\",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"isDefault\":" + value.isDefault;
   if (value.model !== undefined) json += ",\"model\":" + JSON.stringify(value.model);
-  if (value.models !== undefined) json += ",\"models\":" + (JSON.stringify(value.models) ?? "null");
+  if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeAgentModel).join(",")}]`;
   if (value.pricing !== undefined) json += ",\"pricing\":" + serializeAgentPricing(value.pricing);
   if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
   return json + "}";
@@ -1632,6 +1633,12 @@ export function serializeHistoryToolCall(value: HistoryToolCall): string {
 export function serializePatchOperation(value: PatchOperation): string {
   let json = "{\"op\":\"" + value.op + "\",\"path\":" + JSON.stringify(value.path);
   if (value.value !== undefined) json += ",\"value\":" + (JSON.stringify(value.value) ?? "null");
+  return json + "}";
+}
+
+export function serializeAgentModel(value: AgentModel): string {
+  let json = "{\"model\":" + JSON.stringify(value.model) + ",\"title\":" + JSON.stringify(value.title);
+  if (value.pricing !== undefined) json += ",\"pricing\":" + serializeTokenPricing(value.pricing);
   return json + "}";
 }
 

@@ -263,8 +263,8 @@ export interface Agent {
   isDefault: boolean;
   /** Name of the language model. Absent if the agent chooses it by itself. */
   model?: string;
-  /** Names of the language models among which a session can choose, `model` first. Absent if the catalogue lists no choice. */
-  models?: string[];
+  /** Language models that a session can use, `model` first. Absent if the agent chooses its model by itself. */
+  models?: AgentModel[];
   /** Price of the agent's turns. Absent if they are free. */
   pricing?: AgentPricing;
   /** Requirement that the agent lacks, for example a key. Absent if nothing is known to be missing. */
@@ -318,6 +318,16 @@ export type AgentConfig = DemoAgent | AcpAgent | EnsembleAgent | PodiumAgent;
  * language models, `podium` for agents on Podium. Later versions may add others.
  */
 export type AgentKind = string | "demo" | "acp" | "ensemble" | "podium";
+
+/** A language model that an agent offers. */
+export interface AgentModel {
+  /** Name of the model, and value of the session's option `model`. */
+  model: string;
+  /** Display name. */
+  title: string;
+  /** Price of the model's tokens. Absent if the agent's turns are free. */
+  pricing?: TokenPricing;
+}
 
 /** A page of the agent catalogue, sorted by agent type. */
 export interface AgentPage {

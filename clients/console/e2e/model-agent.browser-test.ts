@@ -30,10 +30,12 @@ test("a newcomer with one key tests the agent, gives it a task, and finds everyt
   });
   const agentsFile = join(await temporaryFolder(), "agents.json");
   const entry = { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m", apiKey: "MY_KEY", title: "Assistant" };
-  await writeFile(agentsFile, JSON.stringify({ assistant: entry }));
+  const pricing = { reserve: "1", inputTokens: "1", models: { large: { inputTokens: "3", cacheWriteTokens: "3.75", outputTokens: "15" } } };
+  await writeFile(agentsFile, JSON.stringify({ assistant: { ...entry, models: [{ model: "large", title: "Large" }], pricing } }));
   const gateway = await GatewayProcess.start({ AGENTS_FILE: agentsFile, MY_KEY: KEY });
   try {
     const { page } = await openConsole(await useBrowser(), `${gateway.url}/settings/agents`);
+    await page.getByText("or Large · 3 credits for 1,000 input tokens, 15 for output, 3.75 for cache writes").waitFor();
     const testButton = page.getByRole("button", { name: "Test Assistant" });
     await testButton.click();
     await page.getByText(/key/i).and(page.locator(".bad")).waitFor();

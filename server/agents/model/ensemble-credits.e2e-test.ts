@@ -67,3 +67,16 @@ test("requests that an overloaded endpoint rejects neither cost credits nor leav
   expect(endpoint.requests).toHaveLength(2);
   expect(await (await gateway.request("GET", "/api/v1/billing/balance")).json()).toMatchObject({ available: "1", reserved: "0" });
 });
+
+test("a request is not sent if the balance does not cover writing its input to the cache", async () => {
+  const endpoint = await startEndpoint("openai", () => ({ steps: [{ text: "Done." }] }));
+  const pricing = { reserve: "1", inputTokens: "0.001", cacheWriteTokens: "1000" };
+  const catalogue = new AgentCatalogue({ assistant: { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m", pricing } });
+  const gateway = await startTestGateway({ catalogue });
+  await gateway.request("POST", "/api/v1/billing/grants", { body: { amount: "5" } });
+  const client = await gateway.connect();
+  const sessionId = await client.createSession("assistant", { name: "Named" });
+  await client.join(sessionId);
+  expect(await client.runTurn(sessionId, "Hello")).toMatchObject({ code: "INSUFFICIENT_CREDITS" });
+  expect(endpoint.requests).toEqual([]);
+});

@@ -40,7 +40,7 @@ test("OpenAI, Azure and Gemini accept turns with parallel calls, and receive the
   const openai = await startProvider(openaiApi, [LOOKING]);
   const azure = await startProvider(azureApi({ production: "gpt-6-astra" }), [LOOKING]);
   const gemini = await startProvider(geminiApi, [LOOKING]);
-  const { client, open } = await stage({
+  const { gateway, client, open } = await stage({
     openai: entry({ api: "openai-responses", url: `${openai.url}/v1`, model: "gpt-6-astra", reasoningEffort: "high" }),
     azure: entry({ api: "azure", url: `${azure.url}/`, model: "gpt-6-astra", deployment: "production" }),
     gemini: entry({ api: "gemini", url: gemini.url, model: "gemini-3.8-flash", reasoningEffort: "low" }),
@@ -51,11 +51,17 @@ test("OpenAI, Azure and Gemini accept turns with parallel calls, and receive the
     expect(await client.runTurn(sessionId, "Look around"), name).toMatchObject({ type: "turn_complete", usage });
     expect(await client.runTurn(sessionId, "Thanks"), name).toMatchObject({ finalText: "Done." });
     expect(rejected, name).toEqual([]);
-    expect(JSON.stringify(accepted[1]?.body), name).toMatch(/"encrypted:rs_1"|"signed:1"/);
+    expect(JSON.stringify(accepted[2]?.body), name).toMatch(/"encrypted:rs_1"|"signed:1"/);
   }
   expect(openai.accepted[0]?.body).toMatchObject({ store: false, reasoning: { effort: "high" } });
   expect(azure.accepted[0]?.body).toMatchObject({ store: false, model: "production" });
   expect(gemini.accepted[0]?.body.generationConfig.thinkingConfig).toEqual({ thinkingLevel: "low", includeThoughts: true });
+
+  await gateway.request("PUT", "/api/v1/credentials/MODEL_KEY", { body: { value: "another-key" } });
+  for (const name of ["openai", "azure", "gemini"]) {
+    const check = await (await gateway.request("POST", `/api/v1/agents/${name}/check`)).json();
+    expect(check, name).toMatchObject({ ready: false, message: expect.stringContaining("does not accept the key") });
+  }
 });
 
 test("a session keeps its model and effort across a restart, and pays the prices of that model", async () => {
@@ -67,7 +73,8 @@ test("a session keeps its model and effort across a restart, and pays the prices
   const first = await stage(entries);
   const sessionId = await first.open("assistant");
   await first.client.runTurn(sessionId, "Hello");
-  const set = (client: typeof first.client, optionId: string, value: string) => client.ask({ type: "set_option", sessionId, optionId, value });
+  const set = (client: typeof first.client, optionId: string, value: string) =>
+    client.ask({ type: "set_option", sessionId, optionId, value });
   expect(await set(first.client, "reasoning_effort", "minimal")).toMatchObject({ type: "error" });
   await set(first.client, "model", "gpt-5");
   await set(first.client, "reasoning_effort", "minimal");
@@ -81,6 +88,11 @@ test("a session keeps its model and effort across a restart, and pays the prices
   await set(client, "model", "gpt-4.1");
   expect(await client.runTurn(sessionId, "Once more")).toMatchObject({ type: "turn_complete" });
   expect(rejected).toEqual([]);
+  const settings = { options: { model: "gpt-5", reasoning_effort: "low" } };
+  const chosen = await client.createSession("assistant", { name: "Named", settings });
+  await client.join(chosen);
+  await client.runTurn(chosen, "Hello");
+  expect(accepted.at(-1)?.body).toMatchObject({ model: "gpt-5", reasoning: { effort: "low" } });
   const listed = [{ model: "gpt-6-astra", pricing: { inputTokens: "1" } }, { title: "Five", pricing: own }, { model: "gpt-4.1" }];
   const { items } = (await (await gateway.request("GET", "/api/v1/agents")).json()) as { items: object[] };
   expect(items[0]).toMatchObject({ models: listed });
@@ -90,7 +102,9 @@ test("servers with chat completions receive headers and efforts, and failures qu
   const plain = await startProvider(chatApi("/v1/chat/completions"));
   const router = await startProvider(chatApi("/api/v1/chat/completions"));
   const props = { status: 200, body: { default_generation_settings: { n_ctx: 4096 } } };
-  const llama = await startProvider(chatApi("/v1/chat/completions", ({ path }) => (path.startsWith("/props") ? props : rejection(404, ""))));
+  const llama = await startProvider(
+    chatApi("/v1/chat/completions", ({ path }) => (path.startsWith("/props") ? props : rejection(404, ""))),
+  );
   const echo = await startProvider(chatApi("", ({ headers }) => rejection(404, `No route for ${headers["x-proxy"]}`)));
   const headers = { headers: { "X-Team": "docs" }, secretHeaders: { "X-Proxy": "MODEL_KEY" } };
   const { client, open } = await stage({

@@ -2,7 +2,7 @@ import { isRecord } from "../../core/util/is-record.ts";
 
 /** Wordings by which endpoints reject a conversation that exceeds the model's context. */
 export const TOO_LONG =
-  /context[ _](?:length|window|size)|prompt is too long|too many (?:input )?tokens|maximum context|exceeds? the (?:available )?context/i;
+  /context[ _](?:length|window|size)|prompt is too long|too many (?:input )?tokens|maximum context|exceeds? the (?:available )?context|input token count.* exceeds/i;
 /** Wordings of content filters. */
 export const FILTERED = /flagged|moderation|content[ _](?:filter|policy|management)/i;
 /** Wordings by which endpoints reject images, or messages that do not fit the model's chat template. */

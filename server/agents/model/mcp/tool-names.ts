@@ -9,7 +9,8 @@ const LENGTH = 64;
 export function toolNames(tools: readonly (readonly [server: string, tool: string])[]): string[] {
   const taken = new Set<string>();
   return tools.map(([server, tool]) => {
-    const wanted = `${plain(server).slice(0, LENGTH / 3)}_${plain(tool)}`;
+    // Gemini rejects names that start with a digit or a hyphen.
+    const wanted = `${plain(server).slice(0, LENGTH / 3)}_${plain(tool)}`.replace(/^[\d-]/, "_$&");
     let name = wanted.slice(0, LENGTH);
     for (let count = 2; taken.has(name); count++) name = `${wanted.slice(0, LENGTH - String(count).length - 1)}_${count}`;
     taken.add(name);

@@ -5,7 +5,14 @@ const LEVELS: ReadonlySet<string> = new Set(["low", "medium", "high"]);
 /** Signature that Google documents for calls that the model did not write. */
 const UNSIGNED = "skip_thought_signature_validator";
 /** Keywords that `parameters`, a subset of OpenAPI's schemas, lacks. `parametersJsonSchema` accepts them. */
-const UNSUPPORTED_KEYWORDS: ReadonlySet<string> = new Set(["$schema", "$ref", "$defs", "additionalProperties", "const", "exclusiveMinimum"]);
+const UNSUPPORTED_KEYWORDS: ReadonlySet<string> = new Set([
+  "$schema",
+  "$ref",
+  "$defs",
+  "additionalProperties",
+  "const",
+  "exclusiveMinimum",
+]);
 
 interface Content {
   readonly role: string;
@@ -73,5 +80,7 @@ function contentProblem(contents: readonly Content[], at: number): string | unde
   }
   // Only the calls of the running turn need signatures.
   const prompt = contents.findLastIndex(({ role }, index) => role === "user" && partsOf(index, "functionResponse").length === 0);
-  return at > prompt && call.thoughtSignature === undefined ? "Function call is missing a thought_signature in functionCall parts." : undefined;
+  return at > prompt && call.thoughtSignature === undefined
+    ? "Function call is missing a thought_signature in functionCall parts."
+    : undefined;
 }
