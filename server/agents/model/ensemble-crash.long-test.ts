@@ -10,7 +10,9 @@ import { startEndpoint } from "./testing/start-endpoint.ts";
 async function killedDuringStory(outlivesGateway: boolean) {
   const end = Promise.withResolvers<void>();
   const endpoint = await startEndpoint("openai", (_, index) =>
-    index === 1 ? { steps: [{ text: "Once upon" }, { until: end.promise }, { text: " a time" }] } : { steps: [{ text: "Hello" }] },
+    index === 1
+      ? { steps: [{ text: "Once upon" }, { until: end.promise }, { text: " a time" }] }
+      : { steps: [{ thought: "A greeting." }, { text: "Hello" }] },
   );
   const folder = await temporaryFolder();
   const agents = join(folder, "agents.json");
@@ -38,7 +40,7 @@ async function killedDuringStory(outlivesGateway: boolean) {
 
 const conversation = (story: string) => [
   { role: "user", content: "Hi" },
-  { role: "assistant", content: "Hello" },
+  { role: "assistant", content: "Hello", reasoning_content: "A greeting." },
   { role: "user", content: "Tell a story" },
   { role: "assistant", content: story },
   { role: "user", content: "Continue" },

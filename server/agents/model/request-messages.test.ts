@@ -47,7 +47,15 @@ test("an endpoint that rejects its own reasoning receives the conversation witho
   expect(JSON.stringify(prepare(omit(TASK, TASK.slice(0, 1), () => omission)).messages)).not.toContain("reasoning");
 });
 
-test("an answer that ended within its reasoning is not sent", () => {
+test("the reasoning within which an answer has ended is not sent", () => {
+  const cut = prepare(TASK).withOrigin({
+    role: "assistant",
+    content: [
+      { type: "text", text: "So" },
+      { type: "reasoning", text: "Hm" },
+    ],
+  });
+  expect(shapeOf(prepare([...TASK, cut]).messages).at(-1)).toBe("text");
   const answer = prepare(TASK).withOrigin({ role: "assistant", content: [{ type: "reasoning", text: "Hm" }] });
   expect(prepare([...TASK, answer]).messages).toEqual(prepare(TASK).messages);
 });

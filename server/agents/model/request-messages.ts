@@ -131,6 +131,11 @@ function withoutReasoning(part: AnswerPart): AnswerPart[] {
   return part.type === "tool-call" ? [{ type: "tool-call", toolCallId: part.toolCallId, toolName: part.toolName, input: part.input }] : [];
 }
 
+/** Removes reasoning that nothing follows, as in an answer that has reached its limit of tokens. */
+function withoutLastReasoning(parts: readonly AnswerPart[]): AnswerPart[] {
+  return parts.slice(0, parts.findLastIndex(({ type }) => type !== "reasoning") + 1);
+}
+
 function withId<Part extends object>(part: Part, ids: ReadonlyMap<string, string>): Part {
   const toolCallId = "toolCallId" in part ? ids.get(String(part.toolCallId)) : undefined;
   return toolCallId === undefined ? part : { ...part, toolCallId };
@@ -138,7 +143,8 @@ function withId<Part extends object>(part: Part, ids: ReadonlyMap<string, string
 
 /** Applies the rules of an endpoint that its own answers can break. */
 function accepted(parts: readonly AnswerPart[], { api, model }: ModelEndpoint): AnswerPart[] {
-  if (api === "anthropic") return parts.filter((part) => part.type !== "text" || part.text.trim() !== "");
+  if (api === "anthropic") return withoutLastReasoning(parts.filter((part) => part.type !== "text" || part.text.trim() !== ""));
+  if (api === "openai-responses" || api === "azure") return withoutLastReasoning(parts);
   const hasCalls = parts.some(({ type }) => type === "tool-call");
   const hasReasoning = parts.some((part) => part.type === "reasoning" && part.text !== "");
   return api === "openai" && hasCalls && !hasReasoning && REQUIRES_REASONING.test(model) ? [NO_REASONING, ...parts] : [...parts];

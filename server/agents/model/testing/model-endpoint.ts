@@ -161,7 +161,12 @@ const openai: Wire = {
   end(reply) {
     const { end = "complete", usage: { input, cached, output } = NO_USAGE } = reply;
     const reason = { complete: hasCalls(reply) ? "tool_calls" : "stop", max_tokens: "length", refusal: "content_filter" }[end];
-    const usage = { prompt_tokens: input, completion_tokens: output, prompt_tokens_details: { cached_tokens: cached } };
+    const usage = {
+      prompt_tokens: input,
+      completion_tokens: output,
+      total_tokens: input + output,
+      prompt_tokens_details: { cached_tokens: cached },
+    };
     return `${chunk({}, { finish_reason: reason })}${event({ id: "c", created: 0, model: "m", choices: [], usage })}data: [DONE]\n\n`;
   },
 };

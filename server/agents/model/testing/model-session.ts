@@ -34,7 +34,8 @@ export async function modelSession(api: Api, fields: Partial<EnsembleAgent> = {}
     requests: endpoint.requests,
     /** Runs a turn that must complete without a rejected request. Returns the body of its last request. */
     async turn(text: string, id = sessionId) {
-      expect(await session.client.runTurn(id, text)).toMatchObject({ type: "turn_complete" });
+      const end = await session.client.runTurn(id, text);
+      expect(end, JSON.stringify(end)).toMatchObject({ type: "turn_complete" });
       expect(endpoint.requests).toHaveLength(accepted);
       return endpoint.requests.at(-1)?.body;
     },
