@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import { AgentError, type AgentInstance, type TurnOutput } from "../runtime/agent-runtime.ts";
 
@@ -5,6 +6,7 @@ const PROMPT = "Answer with OK. Use no tools.";
 
 /** Discards the output, and rejects all requests. */
 const UNATTENDED: TurnOutput = {
+  turnId: randomUUID(),
   text: () => undefined,
   thought: () => undefined,
   emit: () => undefined,
