@@ -1589,7 +1589,7 @@ return errors === 0;
 export const AgentsFile = validate26;
 const schema59 = {"description":"Content of the file named by `AGENTS_FILE`: agent types and their configuration. Entries replace built-in ones of the\nsame name.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentConfig"},"$id":"spec://export/AgentsFile"};
 const schema60 = {"description":"An entry of the agent catalogue.","type":"object","required":["runtime"],"properties":{"runtime":{"enum":["demo","acp","ensemble","podium"]}},"discriminator":{"propertyName":"runtime"},"oneOf":[{"$ref":"spec://protocol/#/$defs/DemoAgent"},{"$ref":"spec://protocol/#/$defs/AcpAgent"},{"$ref":"spec://protocol/#/$defs/EnsembleAgent"},{"$ref":"spec://protocol/#/$defs/PodiumAgent"}]};
-const schema61 = {"description":"A deterministic agent that is built into the gateway and needs no network.","type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"script":{"description":"Script to play: `echo` repeats the prompt; `coding-agent` plays a complete turn in the workspace.","type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
+const schema61 = {"description":"A deterministic agent that is built into the gateway and needs no network.","type":"object","properties":{"runtime":{"type":"string","const":"demo"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"script":{"description":"Script to play: `echo` repeats the prompt; `coding-agent` plays a complete turn in the workspace.","type":"string","enum":["echo","coding-agent"]}},"required":["runtime","script"]};
 const schema78 = {"description":"Name of a credential, and of the environment variable by which agents receive it.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"};
 const pattern12 = new RegExp("^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$");
 const pattern25 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$");
@@ -2213,22 +2213,49 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.skillsFolder !== undefined){
-let data5 = data.skillsFolder;
+if(data.idleMs !== undefined){
+let data5 = data.idleMs;
 const _errs11 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+validate28.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
 if(errors === _errs11){
-if(typeof data5 === "string"){
-if(data5.length > 200 && func2(data5) > 200){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 86400000 || isNaN(data5)){
+validate28.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
+return false;
+}
+else {
+if(data5 < 1000 || isNaN(data5)){
+validate28.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skillsFolder !== undefined){
+let data6 = data.skillsFolder;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data6 === "string"){
+if(data6.length > 200 && func2(data6) > 200){
 validate28.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(data5.length < 1){
+if(data6.length < 1){
 validate28.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern12.test(data5)){
+if(!pattern12.test(data6)){
 validate28.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$\""}];
 return false;
 }
@@ -2240,60 +2267,60 @@ validate28.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs11 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.settings !== undefined){
-const _errs13 = errors;
-if(!(validate29(data.settings, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
-vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data.settings !== undefined){
+const _errs15 = errors;
+if(!(validate29(data.settings, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.pricing !== undefined){
-const _errs14 = errors;
+const _errs16 = errors;
 if(!(validate31(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
 vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs16 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.credentials !== undefined){
-let data8 = data.credentials;
-const _errs15 = errors;
-if(errors === _errs15){
-if(Array.isArray(data8)){
-var valid1 = true;
-const len0 = data8.length;
-for(let i0=0; i0<len0; i0++){
-let data9 = data8[i0];
+let data9 = data.credentials;
 const _errs17 = errors;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data9 === "string"){
-if(data9.length > 100 && func2(data9) > 100){
+if(errors === _errs17){
+if(Array.isArray(data9)){
+var valid1 = true;
+const len0 = data9.length;
+for(let i0=0; i0<len0; i0++){
+let data10 = data9[i0];
+const _errs19 = errors;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data10 === "string"){
+if(data10.length > 100 && func2(data10) > 100){
 validate28.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data9.length < 1){
+if(data10.length < 1){
 validate28.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data9)){
+if(!pattern25.test(data10)){
 validate28.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -2305,7 +2332,7 @@ validate28.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:
 return false;
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = _errs19 === errors;
 if(!valid1){
 break;
 }
@@ -2316,34 +2343,35 @@ validate28.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs20 = errors;
+const _errs22 = errors;
 if(typeof data.default !== "boolean"){
 validate28.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs20 === errors;
+var valid0 = _errs22 === errors;
 if(valid0){
 if(data.script !== undefined){
-let data11 = data.script;
-const _errs22 = errors;
-if(typeof data11 !== "string"){
+let data12 = data.script;
+const _errs24 = errors;
+if(typeof data12 !== "string"){
 validate28.errors = [{instancePath:instancePath+"/script",schemaPath:"#/properties/script/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data11 === "echo") || (data11 === "coding-agent"))){
+if(!((data12 === "echo") || (data12 === "coding-agent"))){
 validate28.errors = [{instancePath:instancePath+"/script",schemaPath:"#/properties/script/enum",keyword:"enum",params:{allowedValues: schema61.properties.script.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs24 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -2366,7 +2394,7 @@ validate28.errors = vErrors;
 return errors === 0;
 }
 
-const schema79 = {"description":"An agent program that speaks the Agent Client Protocol on standard input and output.","type":"object","properties":{"runtime":{"type":"string","const":"acp"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"command":{"description":"Program to run: a path, or a name to look up in `PATH`.","type":"string","minLength":1},"args":{"description":"Command-line arguments.","type":"array","items":{"type":"string"}},"env":{"description":"Environment variables to set for the program. From the gateway's own environment it inherits only `PATH`, `HOME`,\n`LANG`, `TERM`, `TMPDIR`, `USER`, `SHELL` and the variables named in `passEnv`.","type":"object","additionalProperties":{"type":"string"}},"passEnv":{"description":"Names of further environment variables to pass on from the gateway, for example the key of a model provider.","type":"array","items":{"type":"string"}},"authMethod":{"description":"ID of the authentication method to use if the agent requires authentication.","type":"string"}},"required":["runtime","command"]};
+const schema79 = {"description":"An agent program that speaks the Agent Client Protocol on standard input and output.","type":"object","properties":{"runtime":{"type":"string","const":"acp"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"command":{"description":"Program to run: a path, or a name to look up in `PATH`.","type":"string","minLength":1},"args":{"description":"Command-line arguments.","type":"array","items":{"type":"string"}},"env":{"description":"Environment variables to set for the program. From the gateway's own environment it inherits only `PATH`, `HOME`,\n`LANG`, `TERM`, `TMPDIR`, `USER`, `SHELL` and the variables named in `passEnv`.","type":"object","additionalProperties":{"type":"string"}},"passEnv":{"description":"Names of further environment variables to pass on from the gateway, for example the key of a model provider.","type":"array","items":{"type":"string"}},"backgroundMs":{"description":"Maximum time in milliseconds by which background work, such as a running command, delays the shutdown after `idleMs`. Defaults to\n`agentBackground`.","type":"integer","minimum":0,"maximum":604800000},"authMethod":{"description":"ID of the authentication method to use if the agent requires authentication.","type":"string"}},"required":["runtime","command"]};
 
 function validate35(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2504,22 +2532,49 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.skillsFolder !== undefined){
-let data5 = data.skillsFolder;
+if(data.idleMs !== undefined){
+let data5 = data.idleMs;
 const _errs11 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+validate35.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
 if(errors === _errs11){
-if(typeof data5 === "string"){
-if(data5.length > 200 && func2(data5) > 200){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 86400000 || isNaN(data5)){
+validate35.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
+return false;
+}
+else {
+if(data5 < 1000 || isNaN(data5)){
+validate35.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skillsFolder !== undefined){
+let data6 = data.skillsFolder;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data6 === "string"){
+if(data6.length > 200 && func2(data6) > 200){
 validate35.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(data5.length < 1){
+if(data6.length < 1){
 validate35.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern12.test(data5)){
+if(!pattern12.test(data6)){
 validate35.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$\""}];
 return false;
 }
@@ -2531,60 +2586,60 @@ validate35.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs11 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.settings !== undefined){
-const _errs13 = errors;
-if(!(validate29(data.settings, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
-vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data.settings !== undefined){
+const _errs15 = errors;
+if(!(validate29(data.settings, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.pricing !== undefined){
-const _errs14 = errors;
+const _errs16 = errors;
 if(!(validate31(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
 vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs16 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.credentials !== undefined){
-let data8 = data.credentials;
-const _errs15 = errors;
-if(errors === _errs15){
-if(Array.isArray(data8)){
-var valid1 = true;
-const len0 = data8.length;
-for(let i0=0; i0<len0; i0++){
-let data9 = data8[i0];
+let data9 = data.credentials;
 const _errs17 = errors;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data9 === "string"){
-if(data9.length > 100 && func2(data9) > 100){
+if(errors === _errs17){
+if(Array.isArray(data9)){
+var valid1 = true;
+const len0 = data9.length;
+for(let i0=0; i0<len0; i0++){
+let data10 = data9[i0];
+const _errs19 = errors;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data10 === "string"){
+if(data10.length > 100 && func2(data10) > 100){
 validate35.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data9.length < 1){
+if(data10.length < 1){
 validate35.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data9)){
+if(!pattern25.test(data10)){
 validate35.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -2596,7 +2651,7 @@ validate35.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:
 return false;
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = _errs19 === errors;
 if(!valid1){
 break;
 }
@@ -2607,32 +2662,32 @@ validate35.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs20 = errors;
+const _errs22 = errors;
 if(typeof data.default !== "boolean"){
 validate35.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs20 === errors;
+var valid0 = _errs22 === errors;
 if(valid0){
-const _errs22 = errors;
+const _errs24 = errors;
 if(typeof data.outlivesGateway !== "boolean"){
 validate35.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs24 === errors;
 if(valid0){
 if(data.command !== undefined){
-let data12 = data.command;
-const _errs24 = errors;
-if(errors === _errs24){
-if(typeof data12 === "string"){
-if(data12.length < 1){
+let data13 = data.command;
+const _errs26 = errors;
+if(errors === _errs26){
+if(typeof data13 === "string"){
+if(data13.length < 1){
 validate35.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2642,26 +2697,26 @@ validate35.errors = [{instancePath:instancePath+"/command",schemaPath:"#/propert
 return false;
 }
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs26 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.args !== undefined){
-let data13 = data.args;
-const _errs26 = errors;
-if(errors === _errs26){
-if(Array.isArray(data13)){
-var valid3 = true;
-const len1 = data13.length;
-for(let i1=0; i1<len1; i1++){
+let data14 = data.args;
 const _errs28 = errors;
-if(typeof data13[i1] !== "string"){
+if(errors === _errs28){
+if(Array.isArray(data14)){
+var valid3 = true;
+const len1 = data14.length;
+for(let i1=0; i1<len1; i1++){
+const _errs30 = errors;
+if(typeof data14[i1] !== "string"){
 validate35.errors = [{instancePath:instancePath+"/args/" + i1,schemaPath:"#/properties/args/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid3 = _errs28 === errors;
+var valid3 = _errs30 === errors;
 if(!valid3){
 break;
 }
@@ -2672,24 +2727,24 @@ validate35.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties
 return false;
 }
 }
-var valid0 = _errs26 === errors;
+var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.env !== undefined){
-let data15 = data.env;
-const _errs30 = errors;
-if(errors === _errs30){
-if(data15 && typeof data15 == "object" && !Array.isArray(data15)){
-for(const key0 in data15){
-const _errs33 = errors;
-if(typeof data15[key0] !== "string"){
+let data16 = data.env;
+const _errs32 = errors;
+if(errors === _errs32){
+if(data16 && typeof data16 == "object" && !Array.isArray(data16)){
+for(const key0 in data16){
+const _errs35 = errors;
+if(typeof data16[key0] !== "string"){
 validate35.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/env/additionalProperties/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid4 = _errs33 === errors;
+var valid4 = _errs35 === errors;
 if(!valid4){
 break;
 }
@@ -2700,26 +2755,26 @@ validate35.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/
 return false;
 }
 }
-var valid0 = _errs30 === errors;
+var valid0 = _errs32 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.passEnv !== undefined){
-let data17 = data.passEnv;
-const _errs35 = errors;
-if(errors === _errs35){
-if(Array.isArray(data17)){
-var valid5 = true;
-const len2 = data17.length;
-for(let i2=0; i2<len2; i2++){
+let data18 = data.passEnv;
 const _errs37 = errors;
-if(typeof data17[i2] !== "string"){
+if(errors === _errs37){
+if(Array.isArray(data18)){
+var valid5 = true;
+const len2 = data18.length;
+for(let i2=0; i2<len2; i2++){
+const _errs39 = errors;
+if(typeof data18[i2] !== "string"){
 validate35.errors = [{instancePath:instancePath+"/passEnv/" + i2,schemaPath:"#/properties/passEnv/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid5 = _errs37 === errors;
+var valid5 = _errs39 === errors;
 if(!valid5){
 break;
 }
@@ -2730,22 +2785,51 @@ validate35.errors = [{instancePath:instancePath+"/passEnv",schemaPath:"#/propert
 return false;
 }
 }
-var valid0 = _errs35 === errors;
+var valid0 = _errs37 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.backgroundMs !== undefined){
+let data20 = data.backgroundMs;
+const _errs41 = errors;
+if(!(((typeof data20 == "number") && (!(data20 % 1) && !isNaN(data20))) && (isFinite(data20)))){
+validate35.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs41){
+if((typeof data20 == "number") && (isFinite(data20))){
+if(data20 > 604800000 || isNaN(data20)){
+validate35.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 604800000},message:"must be <= 604800000"}];
+return false;
+}
+else {
+if(data20 < 0 || isNaN(data20)){
+validate35.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs41 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.authMethod !== undefined){
-const _errs39 = errors;
+const _errs43 = errors;
 if(typeof data.authMethod !== "string"){
 validate35.errors = [{instancePath:instancePath+"/authMethod",schemaPath:"#/properties/authMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid0 = _errs39 === errors;
+var valid0 = _errs43 === errors;
 }
 else {
 var valid0 = true;
+}
+}
 }
 }
 }
@@ -2773,7 +2857,7 @@ validate35.errors = vErrors;
 return errors === 0;
 }
 
-const schema81 = {"description":"An agent that the gateway runs itself, with a language model behind an HTTP endpoint.","type":"object","properties":{"runtime":{"type":"string","const":"ensemble"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"api":{"description":"Provider or protocol of the endpoint. `openai` is chat completions, which most servers offer; OpenAI's own address receives requests\nto its Responses API instead. `openai-responses` is the Responses API, or chat completions if the server lacks it. `ensemble` is an\nEnsemble gateway.","type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"description":"Base URL of the endpoint, for example `http://127.0.0.1:11434/v1`. Required for `azure`. Defaults to the provider's own address, or to\nthe usual port on `127.0.0.1` for `ollama`, `llama.cpp` and `ensemble`.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"description":"Name of the model, as the endpoint knows it.","type":"string","minLength":1,"maxLength":200},"deployment":{"description":"Name of the model's deployment, for `azure` only. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else\nto `modelContext`.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the\nendpoint.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"description":"Models that a session can choose instead of `model`, by its option `model`. Their prices are in `pricing.models`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"description":"Name of the endpoint's key: a credential of the session's tenant, else an environment variable of the gateway. Without it no key is\nsent.","type":"string","maxLength":200,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"},"headers":{"description":"Further HTTP headers of each request, by name.","type":"object","additionalProperties":{"type":"string"}},"secretHeaders":{"description":"Further HTTP headers whose values are secret. Each names a credential of the session's tenant, else a variable of the gateway.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"description":"Tools of the agent: `files` lists, reads and changes the files of the workspace, `run` runs commands, `mcp` has the tools of the\nsession's MCP servers. Defaults to all of them. With an empty list, the agent only converses.","type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"description":"Instructions for the model, in addition to those of the gateway.","type":"string","maxLength":10000},"namesSessions":{"description":"Whether the model also names the sessions of agents that have no model here. It then receives the first prompt and answer of those\nsessions.","type":"boolean","default":false}},"required":["runtime","api","model"]};
+const schema81 = {"description":"An agent that the gateway runs itself, with a language model behind an HTTP endpoint.","type":"object","properties":{"runtime":{"type":"string","const":"ensemble"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"api":{"description":"Provider or protocol of the endpoint. `openai` is chat completions, which most servers offer; OpenAI's own address receives requests\nto its Responses API instead. `openai-responses` is the Responses API, or chat completions if the server lacks it. `ensemble` is an\nEnsemble gateway.","type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"description":"Base URL of the endpoint, for example `http://127.0.0.1:11434/v1`. Required for `azure`. Defaults to the provider's own address, or to\nthe usual port on `127.0.0.1` for `ollama`, `llama.cpp` and `ensemble`.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"description":"Name of the model, as the endpoint knows it.","type":"string","minLength":1,"maxLength":200},"deployment":{"description":"Name of the model's deployment, for `azure` only. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else\nto `modelContext`.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the\nendpoint.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"description":"Models that a session can choose instead of `model`, by its option `model`. Their prices are in `pricing.models`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"description":"Name of the endpoint's key: a credential of the session's tenant, else an environment variable of the gateway. Without it no key is\nsent.","type":"string","maxLength":200,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"},"headers":{"description":"Further HTTP headers of each request, by name.","type":"object","additionalProperties":{"type":"string"}},"secretHeaders":{"description":"Further HTTP headers whose values are secret. Each names a credential of the session's tenant, else a variable of the gateway.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"description":"Tools of the agent: `files` lists, reads and changes the files of the workspace, `run` runs commands, `mcp` has the tools of the\nsession's MCP servers. Defaults to all of them. With an empty list, the agent only converses.","type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"description":"Instructions for the model, in addition to those of the gateway.","type":"string","maxLength":10000},"namesSessions":{"description":"Whether the model also names the sessions of agents that have no model here. It then receives the first prompt and answer of those\nsessions.","type":"boolean","default":false}},"required":["runtime","api","model"]};
 const schema83 = {"description":"Amount of reasoning that a model does before it answers.","type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
 const pattern30 = new RegExp("^https?://[^\\s/?#@]+(/[^\\s?#]*)?$");
 const schema84 = {"description":"A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry.","type":"object","properties":{"model":{"description":"Name of the model, as the endpoint knows it.","type":"string","minLength":1,"maxLength":200},"deployment":{"description":"Name of the model's deployment, for `azure` only. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else\nto `modelContext`.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the\nendpoint.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"title":{"description":"Display name. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200}},"required":["model"]};
@@ -3096,22 +3180,49 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.skillsFolder !== undefined){
-let data5 = data.skillsFolder;
+if(data.idleMs !== undefined){
+let data5 = data.idleMs;
 const _errs11 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+validate38.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
 if(errors === _errs11){
-if(typeof data5 === "string"){
-if(data5.length > 200 && func2(data5) > 200){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 86400000 || isNaN(data5)){
+validate38.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
+return false;
+}
+else {
+if(data5 < 1000 || isNaN(data5)){
+validate38.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skillsFolder !== undefined){
+let data6 = data.skillsFolder;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data6 === "string"){
+if(data6.length > 200 && func2(data6) > 200){
 validate38.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(data5.length < 1){
+if(data6.length < 1){
 validate38.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern12.test(data5)){
+if(!pattern12.test(data6)){
 validate38.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$\""}];
 return false;
 }
@@ -3123,60 +3234,60 @@ validate38.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs11 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.settings !== undefined){
-const _errs13 = errors;
-if(!(validate29(data.settings, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
-vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data.settings !== undefined){
+const _errs15 = errors;
+if(!(validate29(data.settings, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.pricing !== undefined){
-const _errs14 = errors;
+const _errs16 = errors;
 if(!(validate31(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
 vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs16 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.credentials !== undefined){
-let data8 = data.credentials;
-const _errs15 = errors;
-if(errors === _errs15){
-if(Array.isArray(data8)){
-var valid1 = true;
-const len0 = data8.length;
-for(let i0=0; i0<len0; i0++){
-let data9 = data8[i0];
+let data9 = data.credentials;
 const _errs17 = errors;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data9 === "string"){
-if(data9.length > 100 && func2(data9) > 100){
+if(errors === _errs17){
+if(Array.isArray(data9)){
+var valid1 = true;
+const len0 = data9.length;
+for(let i0=0; i0<len0; i0++){
+let data10 = data9[i0];
+const _errs19 = errors;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data10 === "string"){
+if(data10.length > 100 && func2(data10) > 100){
 validate38.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data9.length < 1){
+if(data10.length < 1){
 validate38.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data9)){
+if(!pattern25.test(data10)){
 validate38.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -3188,7 +3299,7 @@ validate38.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:
 return false;
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = _errs19 === errors;
 if(!valid1){
 break;
 }
@@ -3199,54 +3310,54 @@ validate38.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs20 = errors;
+const _errs22 = errors;
 if(typeof data.default !== "boolean"){
 validate38.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs20 === errors;
+var valid0 = _errs22 === errors;
 if(valid0){
-const _errs22 = errors;
+const _errs24 = errors;
 if(typeof data.outlivesGateway !== "boolean"){
 validate38.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs24 === errors;
 if(valid0){
 if(data.api !== undefined){
-let data12 = data.api;
-const _errs24 = errors;
-if(typeof data12 !== "string"){
+let data13 = data.api;
+const _errs26 = errors;
+if(typeof data13 !== "string"){
 validate38.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((data12 === "ensemble") || (data12 === "openai")) || (data12 === "openai-responses")) || (data12 === "anthropic")) || (data12 === "gemini")) || (data12 === "azure")) || (data12 === "openrouter")) || (data12 === "ollama")) || (data12 === "llama.cpp"))){
+if(!(((((((((data13 === "ensemble") || (data13 === "openai")) || (data13 === "openai-responses")) || (data13 === "anthropic")) || (data13 === "gemini")) || (data13 === "azure")) || (data13 === "openrouter")) || (data13 === "ollama")) || (data13 === "llama.cpp"))){
 validate38.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema81.properties.api.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs26 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.url !== undefined){
-let data13 = data.url;
-const _errs26 = errors;
-if(errors === _errs26){
-if(typeof data13 === "string"){
-if(data13.length > 2000 && func2(data13) > 2000){
+let data14 = data.url;
+const _errs28 = errors;
+if(errors === _errs28){
+if(typeof data14 === "string"){
+if(data14.length > 2000 && func2(data14) > 2000){
 validate38.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
-if(!pattern30.test(data13)){
+if(!pattern30.test(data14)){
 validate38.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$\""}];
 return false;
 }
@@ -3257,23 +3368,23 @@ validate38.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/
 return false;
 }
 }
-var valid0 = _errs26 === errors;
+var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.model !== undefined){
-let data14 = data.model;
-const _errs28 = errors;
-if(errors === _errs28){
-if(typeof data14 === "string"){
-if(data14.length > 200 && func2(data14) > 200){
+let data15 = data.model;
+const _errs30 = errors;
+if(errors === _errs30){
+if(typeof data15 === "string"){
+if(data15.length > 200 && func2(data15) > 200){
 validate38.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(data14.length < 1){
+if(data15.length < 1){
 validate38.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -3284,23 +3395,23 @@ validate38.errors = [{instancePath:instancePath+"/model",schemaPath:"#/propertie
 return false;
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.deployment !== undefined){
-let data15 = data.deployment;
-const _errs30 = errors;
-if(errors === _errs30){
-if(typeof data15 === "string"){
-if(data15.length > 200 && func2(data15) > 200){
+let data16 = data.deployment;
+const _errs32 = errors;
+if(errors === _errs32){
+if(typeof data16 === "string"){
+if(data16.length > 200 && func2(data16) > 200){
 validate38.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(data15.length < 1){
+if(data16.length < 1){
 validate38.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -3311,55 +3422,28 @@ validate38.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/prop
 return false;
 }
 }
-var valid0 = _errs30 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.contextTokens !== undefined){
-let data16 = data.contextTokens;
-const _errs32 = errors;
-if(!(((typeof data16 == "number") && (!(data16 % 1) && !isNaN(data16))) && (isFinite(data16)))){
-validate38.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs32){
-if((typeof data16 == "number") && (isFinite(data16))){
-if(data16 > 100000000 || isNaN(data16)){
-validate38.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000000},message:"must be <= 100000000"}];
-return false;
-}
-else {
-if(data16 < 2000 || isNaN(data16)){
-validate38.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 2000},message:"must be >= 2000"}];
-return false;
-}
-}
-}
-}
 var valid0 = _errs32 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.outputTokens !== undefined){
-let data17 = data.outputTokens;
+if(data.contextTokens !== undefined){
+let data17 = data.contextTokens;
 const _errs34 = errors;
 if(!(((typeof data17 == "number") && (!(data17 % 1) && !isNaN(data17))) && (isFinite(data17)))){
-validate38.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate38.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs34){
 if((typeof data17 == "number") && (isFinite(data17))){
-if(data17 > 10000000 || isNaN(data17)){
-validate38.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10000000},message:"must be <= 10000000"}];
+if(data17 > 100000000 || isNaN(data17)){
+validate38.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000000},message:"must be <= 100000000"}];
 return false;
 }
 else {
-if(data17 < 1 || isNaN(data17)){
-validate38.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+if(data17 < 2000 || isNaN(data17)){
+validate38.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 2000},message:"must be >= 2000"}];
 return false;
 }
 }
@@ -3371,16 +3455,26 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.reasoningEffort !== undefined){
-let data18 = data.reasoningEffort;
+if(data.outputTokens !== undefined){
+let data18 = data.outputTokens;
 const _errs36 = errors;
-if(typeof data18 !== "string"){
-validate38.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
+validate38.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(!(((((((data18 === "none") || (data18 === "minimal")) || (data18 === "low")) || (data18 === "medium")) || (data18 === "high")) || (data18 === "xhigh")) || (data18 === "max"))){
-validate38.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/enum",keyword:"enum",params:{allowedValues: schema83.enum},message:"must be equal to one of the allowed values"}];
+if(errors === _errs36){
+if((typeof data18 == "number") && (isFinite(data18))){
+if(data18 > 10000000 || isNaN(data18)){
+validate38.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10000000},message:"must be <= 10000000"}];
 return false;
+}
+else {
+if(data18 < 1 || isNaN(data18)){
+validate38.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
 }
 var valid0 = _errs36 === errors;
 }
@@ -3388,25 +3482,42 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.reasoningEffort !== undefined){
+let data19 = data.reasoningEffort;
+const _errs38 = errors;
+if(typeof data19 !== "string"){
+validate38.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((((((data19 === "none") || (data19 === "minimal")) || (data19 === "low")) || (data19 === "medium")) || (data19 === "high")) || (data19 === "xhigh")) || (data19 === "max"))){
+validate38.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/enum",keyword:"enum",params:{allowedValues: schema83.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs38 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.models !== undefined){
-let data19 = data.models;
-const _errs39 = errors;
-if(errors === _errs39){
-if(Array.isArray(data19)){
-if(data19.length > 100){
+let data20 = data.models;
+const _errs41 = errors;
+if(errors === _errs41){
+if(Array.isArray(data20)){
+if(data20.length > 100){
 validate38.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properties/models/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
 var valid4 = true;
-const len1 = data19.length;
+const len1 = data20.length;
 for(let i1=0; i1<len1; i1++){
-const _errs41 = errors;
-if(!(validate41(data19[i1], {instancePath:instancePath+"/models/" + i1,parentData:data19,parentDataProperty:i1,rootData}))){
+const _errs43 = errors;
+if(!(validate41(data20[i1], {instancePath:instancePath+"/models/" + i1,parentData:data20,parentDataProperty:i1,rootData}))){
 vErrors = vErrors === null ? validate41.errors : vErrors.concat(validate41.errors);
 errors = vErrors.length;
 }
-var valid4 = _errs41 === errors;
+var valid4 = _errs43 === errors;
 if(!valid4){
 break;
 }
@@ -3418,23 +3529,23 @@ validate38.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properti
 return false;
 }
 }
-var valid0 = _errs39 === errors;
+var valid0 = _errs41 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.apiKey !== undefined){
-let data21 = data.apiKey;
-const _errs42 = errors;
-if(errors === _errs42){
-if(typeof data21 === "string"){
-if(data21.length > 200 && func2(data21) > 200){
+let data22 = data.apiKey;
+const _errs44 = errors;
+if(errors === _errs44){
+if(typeof data22 === "string"){
+if(data22.length > 200 && func2(data22) > 200){
 validate38.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data21)){
+if(!pattern25.test(data22)){
 validate38.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -3445,24 +3556,24 @@ validate38.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properti
 return false;
 }
 }
-var valid0 = _errs42 === errors;
+var valid0 = _errs44 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.headers !== undefined){
-let data22 = data.headers;
-const _errs44 = errors;
-if(errors === _errs44){
-if(data22 && typeof data22 == "object" && !Array.isArray(data22)){
-for(const key0 in data22){
-const _errs47 = errors;
-if(typeof data22[key0] !== "string"){
+let data23 = data.headers;
+const _errs46 = errors;
+if(errors === _errs46){
+if(data23 && typeof data23 == "object" && !Array.isArray(data23)){
+for(const key0 in data23){
+const _errs49 = errors;
+if(typeof data23[key0] !== "string"){
 validate38.errors = [{instancePath:instancePath+"/headers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/headers/additionalProperties/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid5 = _errs47 === errors;
+var valid5 = _errs49 === errors;
 if(!valid5){
 break;
 }
@@ -3473,34 +3584,34 @@ validate38.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/propert
 return false;
 }
 }
-var valid0 = _errs44 === errors;
+var valid0 = _errs46 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.secretHeaders !== undefined){
-let data24 = data.secretHeaders;
-const _errs49 = errors;
-if(errors === _errs49){
-if(data24 && typeof data24 == "object" && !Array.isArray(data24)){
-for(const key1 in data24){
-let data25 = data24[key1];
-const _errs52 = errors;
-const _errs53 = errors;
-if(errors === _errs53){
-if(typeof data25 === "string"){
-if(data25.length > 100 && func2(data25) > 100){
+let data25 = data.secretHeaders;
+const _errs51 = errors;
+if(errors === _errs51){
+if(data25 && typeof data25 == "object" && !Array.isArray(data25)){
+for(const key1 in data25){
+let data26 = data25[key1];
+const _errs54 = errors;
+const _errs55 = errors;
+if(errors === _errs55){
+if(typeof data26 === "string"){
+if(data26.length > 100 && func2(data26) > 100){
 validate38.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data25.length < 1){
+if(data26.length < 1){
 validate38.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data25)){
+if(!pattern25.test(data26)){
 validate38.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -3512,7 +3623,7 @@ validate38.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace
 return false;
 }
 }
-var valid6 = _errs52 === errors;
+var valid6 = _errs54 === errors;
 if(!valid6){
 break;
 }
@@ -3523,36 +3634,36 @@ validate38.errors = [{instancePath:instancePath+"/secretHeaders",schemaPath:"#/p
 return false;
 }
 }
-var valid0 = _errs49 === errors;
+var valid0 = _errs51 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.tools !== undefined){
-let data26 = data.tools;
-const _errs55 = errors;
-if(errors === _errs55){
-if(Array.isArray(data26)){
-if(data26.length > 3){
+let data27 = data.tools;
+const _errs57 = errors;
+if(errors === _errs57){
+if(Array.isArray(data27)){
+if(data27.length > 3){
 validate38.errors = [{instancePath:instancePath+"/tools",schemaPath:"#/properties/tools/maxItems",keyword:"maxItems",params:{limit: 3},message:"must NOT have more than 3 items"}];
 return false;
 }
 else {
 var valid8 = true;
-const len2 = data26.length;
+const len2 = data27.length;
 for(let i2=0; i2<len2; i2++){
-let data27 = data26[i2];
-const _errs57 = errors;
-if(typeof data27 !== "string"){
+let data28 = data27[i2];
+const _errs59 = errors;
+if(typeof data28 !== "string"){
 validate38.errors = [{instancePath:instancePath+"/tools/" + i2,schemaPath:"#/properties/tools/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data27 === "files") || (data27 === "run")) || (data27 === "mcp"))){
+if(!(((data28 === "files") || (data28 === "run")) || (data28 === "mcp"))){
 validate38.errors = [{instancePath:instancePath+"/tools/" + i2,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema81.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid8 = _errs57 === errors;
+var valid8 = _errs59 === errors;
 if(!valid8){
 break;
 }
@@ -3564,18 +3675,18 @@ validate38.errors = [{instancePath:instancePath+"/tools",schemaPath:"#/propertie
 return false;
 }
 }
-var valid0 = _errs55 === errors;
+var valid0 = _errs57 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.instructions !== undefined){
-let data28 = data.instructions;
-const _errs59 = errors;
-if(errors === _errs59){
-if(typeof data28 === "string"){
-if(data28.length > 10000 && func2(data28) > 10000){
+let data29 = data.instructions;
+const _errs61 = errors;
+if(errors === _errs61){
+if(typeof data29 === "string"){
+if(data29.length > 10000 && func2(data29) > 10000){
 validate38.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
 return false;
 }
@@ -3585,18 +3696,19 @@ validate38.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs59 === errors;
+var valid0 = _errs61 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs61 = errors;
+const _errs63 = errors;
 if(typeof data.namesSessions !== "boolean"){
 validate38.errors = [{instancePath:instancePath+"/namesSessions",schemaPath:"#/properties/namesSessions/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs61 === errors;
+var valid0 = _errs63 === errors;
+}
 }
 }
 }
@@ -3632,7 +3744,7 @@ validate38.errors = vErrors;
 return errors === 0;
 }
 
-const schema87 = {"description":"An agent that runs on the Podium at `PODIUM_URL`.","type":"object","properties":{"runtime":{"type":"string","const":"podium"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"agent":{"description":"Name of the agent on Podium, or ID of one of its deployments, for example `coder:2.1.0@4f0a`.","type":"string","minLength":1,"maxLength":300},"config":{"description":"Configuration of the agent, for example its model.","type":"object","additionalProperties":true}},"required":["runtime","agent"]};
+const schema87 = {"description":"An agent that runs on the Podium at `PODIUM_URL`.","type":"object","properties":{"runtime":{"type":"string","const":"podium"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"agent":{"description":"Name of the agent on Podium, or ID of one of its deployments, for example `coder:2.1.0@4f0a`.","type":"string","minLength":1,"maxLength":300},"config":{"description":"Configuration of the agent, for example its model.","type":"object","additionalProperties":true}},"required":["runtime","agent"]};
 
 function validate43(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -3770,22 +3882,49 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.skillsFolder !== undefined){
-let data5 = data.skillsFolder;
+if(data.idleMs !== undefined){
+let data5 = data.idleMs;
 const _errs11 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+validate43.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
 if(errors === _errs11){
-if(typeof data5 === "string"){
-if(data5.length > 200 && func2(data5) > 200){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 86400000 || isNaN(data5)){
+validate43.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
+return false;
+}
+else {
+if(data5 < 1000 || isNaN(data5)){
+validate43.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skillsFolder !== undefined){
+let data6 = data.skillsFolder;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data6 === "string"){
+if(data6.length > 200 && func2(data6) > 200){
 validate43.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(data5.length < 1){
+if(data6.length < 1){
 validate43.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern12.test(data5)){
+if(!pattern12.test(data6)){
 validate43.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$\""}];
 return false;
 }
@@ -3797,60 +3936,60 @@ validate43.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs11 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.settings !== undefined){
-const _errs13 = errors;
-if(!(validate29(data.settings, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
-vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data.settings !== undefined){
+const _errs15 = errors;
+if(!(validate29(data.settings, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.pricing !== undefined){
-const _errs14 = errors;
+const _errs16 = errors;
 if(!(validate31(data.pricing, {instancePath:instancePath+"/pricing",parentData:data,parentDataProperty:"pricing",rootData}))){
 vErrors = vErrors === null ? validate31.errors : vErrors.concat(validate31.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs16 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.credentials !== undefined){
-let data8 = data.credentials;
-const _errs15 = errors;
-if(errors === _errs15){
-if(Array.isArray(data8)){
-var valid1 = true;
-const len0 = data8.length;
-for(let i0=0; i0<len0; i0++){
-let data9 = data8[i0];
+let data9 = data.credentials;
 const _errs17 = errors;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data9 === "string"){
-if(data9.length > 100 && func2(data9) > 100){
+if(errors === _errs17){
+if(Array.isArray(data9)){
+var valid1 = true;
+const len0 = data9.length;
+for(let i0=0; i0<len0; i0++){
+let data10 = data9[i0];
+const _errs19 = errors;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data10 === "string"){
+if(data10.length > 100 && func2(data10) > 100){
 validate43.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data9.length < 1){
+if(data10.length < 1){
 validate43.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data9)){
+if(!pattern25.test(data10)){
 validate43.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -3862,7 +4001,7 @@ validate43.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:
 return false;
 }
 }
-var valid1 = _errs17 === errors;
+var valid1 = _errs19 === errors;
 if(!valid1){
 break;
 }
@@ -3873,37 +4012,37 @@ validate43.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs20 = errors;
+const _errs22 = errors;
 if(typeof data.default !== "boolean"){
 validate43.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs20 === errors;
+var valid0 = _errs22 === errors;
 if(valid0){
-const _errs22 = errors;
+const _errs24 = errors;
 if(typeof data.outlivesGateway !== "boolean"){
 validate43.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs24 === errors;
 if(valid0){
 if(data.agent !== undefined){
-let data12 = data.agent;
-const _errs24 = errors;
-if(errors === _errs24){
-if(typeof data12 === "string"){
-if(data12.length > 300 && func2(data12) > 300){
+let data13 = data.agent;
+const _errs26 = errors;
+if(errors === _errs26){
+if(typeof data13 === "string"){
+if(data13.length > 300 && func2(data13) > 300){
 validate43.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/properties/agent/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 300 characters"}];
 return false;
 }
 else {
-if(data12.length < 1){
+if(data13.length < 1){
 validate43.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/properties/agent/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -3914,27 +4053,28 @@ validate43.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/propertie
 return false;
 }
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs26 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.config !== undefined){
-let data13 = data.config;
-const _errs26 = errors;
-if(errors === _errs26){
-if(data13 && typeof data13 == "object" && !Array.isArray(data13)){
+let data14 = data.config;
+const _errs28 = errors;
+if(errors === _errs28){
+if(data14 && typeof data14 == "object" && !Array.isArray(data14)){
 }
 else {
 validate43.errors = [{instancePath:instancePath+"/config",schemaPath:"#/properties/config/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs26 === errors;
+var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -138,8 +138,18 @@ export const LIMITS = {
   agentStopTimeout: 5000,
   /** Time within which an agent must end its turn when the gateway shuts down. After that, the agent is killed. In ms. */
   agentShutdownTimeout: 2000,
-  /** Time without a turn after which an agent is shut down and its session becomes `inactive`. In ms. */
+  /**
+   * Time without a turn after which an agent is shut down and its session becomes `inactive`. The agent catalogue can override it with
+   * `idleMs`. In ms.
+   */
   agentIdle: 600000,
+  /**
+   * Maximum time by which the background work of an agent program, such as a running command, delays its shutdown after `agentIdle`. The
+   * agent catalogue can override it with `backgroundMs`. In ms.
+   */
+  agentBackground: 7200000,
+  /** Maximum time that guidance waits for a running tool call, if it has to interrupt the agent. In ms. */
+  guidanceHold: 300000,
   /** Time for which the agents of a gateway that was killed wait for another one. In ms. */
   agentHostWait: 900000,
   /** Maximum number of API keys of a member. In keys. */

@@ -43,6 +43,8 @@ export interface AcpAgent {
    * user does not count.
    */
   silenceMs?: number;
+  /** Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`. */
+  idleMs?: number;
   /**
    * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
    * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
@@ -78,6 +80,11 @@ export interface AcpAgent {
   env?: Record<string, string>;
   /** Names of further environment variables to pass on from the gateway, for example the key of a model provider. */
   passEnv?: string[];
+  /**
+   * Maximum time in milliseconds by which background work, such as a running command, delays the shutdown after `idleMs`. Defaults to
+   * `agentBackground`.
+   */
+  backgroundMs?: number;
   /** ID of the authentication method to use if the agent requires authentication. */
   authMethod?: string;
 }
@@ -1553,6 +1560,8 @@ export interface DemoAgent {
    * user does not count.
    */
   silenceMs?: number;
+  /** Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`. */
+  idleMs?: number;
   /**
    * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
    * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
@@ -1678,6 +1687,8 @@ export interface EnsembleAgent {
    * user does not count.
    */
   silenceMs?: number;
+  /** Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`. */
+  idleMs?: number;
   /**
    * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
    * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
@@ -4237,6 +4248,8 @@ export interface PodiumAgent {
    * user does not count.
    */
   silenceMs?: number;
+  /** Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`. */
+  idleMs?: number;
   /**
    * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
    * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.

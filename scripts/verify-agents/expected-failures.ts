@@ -37,10 +37,10 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     cause: "OpenCode reports only the tokens of a turn's last request.",
   },
   {
-    check: "guidance lets the running command finish",
+    check: "deleting a session deletes the agent's transcript",
     agents: ["gemini", "opencode"],
-    failure: /The command was cancelled/,
-    cause: "The agent does not announce `_session/steering`, so guidance has to cancel its prompt.",
+    failure: /does not announce/,
+    cause: "The agent does not support `session/delete`.",
   },
 ];
 

@@ -13,6 +13,10 @@ export interface DrivenAgent {
   startMs?: number;
   /** Maximum time without output during a turn, in ms. */
   silenceMs: number;
+  /** Time without a turn after which the agent is shut down, in ms. Defaults to `agentIdle`. */
+  idleMs?: number | undefined;
+  /** Maximum time by which background work delays that, in ms. Defaults to `agentBackground`. */
+  backgroundMs?: number | undefined;
 }
 
 /** Connections that all agents of a process share. */
@@ -25,7 +29,13 @@ export interface SharedServices {
 /** Returns the runtime and time limits of a catalogue entry. Without an entry, the runtime fails to start. */
 export function drivenAgent(entry: AgentConfig | undefined, services: SharedServices): DrivenAgent {
   const runtime = entry === undefined ? missing : lazily(() => runtimeOf(entry, services));
-  return { runtime, startMs: entry?.startMs ?? LIMITS.agentStartTimeout, silenceMs: entry?.silenceMs ?? LIMITS.agentSilence };
+  return {
+    runtime,
+    startMs: entry?.startMs ?? LIMITS.agentStartTimeout,
+    silenceMs: entry?.silenceMs ?? LIMITS.agentSilence,
+    idleMs: entry?.idleMs,
+    backgroundMs: entry?.runtime === "acp" ? entry.backgroundMs : undefined,
+  };
 }
 
 async function runtimeOf(entry: AgentConfig, { models, podium }: SharedServices): Promise<AgentRuntime> {
@@ -65,6 +75,9 @@ function lazily(load: () => Promise<AgentRuntime>): AgentRuntime {
     },
     async signIn(context: SignInContext): Promise<void> {
       await signInRuntime(await load(), context);
+    },
+    async deleteCopies(copies, context): Promise<void> {
+      await (await load()).deleteCopies?.(copies, context);
     },
   };
 }

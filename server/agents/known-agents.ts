@@ -11,6 +11,11 @@ export interface KnownAgent {
   /** Whether it treats every error of `fs/read_text_file` as a failure. It can then create a file only if that reads as empty before. */
   readonly readsMissingFilesAsEmpty?: boolean;
   /**
+   * Newest version that is known to understand the `error` of a response if that is a text instead of an object. Up to it,
+   * `readsMissingFilesAsEmpty` is not needed.
+   */
+  readonly readsErrorsAsTextUntil?: string;
+  /**
    * Environment variable that it sets for its commands, but not for its helper processes or MCP servers. Set for agents that leave
    * commands running after `session/cancel`.
    */
@@ -30,6 +35,25 @@ export interface KnownAgent {
   readonly keyRetryNotification?: object;
   /** Fields of the notification after which its text is an error message, although it ends the turn normally. */
   readonly failureNotification?: object;
+  /** Whether a cancellation kills its running command, so that guidance has to wait for the end of the tool call. */
+  readonly holdsGuidance?: boolean;
+  /** Part of the errors with which it reports that it has lost its session, and cannot continue until it is restarted. */
+  readonly lostSessionMessage?: string;
+  /** Notification with which it lists its background tasks, in `message.tasks`. */
+  readonly taskListMethod?: string;
+  /** `_meta` of the client's capabilities without which `session/delete` only archives a session. */
+  readonly deletionMeta?: Readonly<Record<string, unknown>>;
+  readonly fork?: ForkFacts;
+}
+
+/** Peculiarities of an agent's `session/fork`. */
+export interface ForkFacts {
+  /** Whether the fork keeps the working directory of the original. The gateway then does not use the method. */
+  readonly staysInFolder?: boolean;
+  /** Whether the total cost of the fork excludes that of the original. */
+  readonly countsCostFromZero?: boolean;
+  /** Part of the error with which it rejects `session/delete` while a fork uses the session's history. */
+  readonly sharedHistoryMessage?: string;
 }
 
 const KNOWN_AGENTS: readonly KnownAgent[] = [
@@ -37,8 +61,18 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["claude", "claude-code", "claude-code-acp", "claude-agent-acp"],
     skillsFolder: ".claude/skills",
     commandVariable: "CLAUDE_CODE_CHILD_SESSION",
-    sessionMeta: { claudeCode: { emitRawSDKMessages: [{ type: "system", subtype: "api_retry" }] } },
+    sessionMeta: {
+      claudeCode: {
+        emitRawSDKMessages: [
+          { type: "system", subtype: "api_retry" },
+          { type: "system", subtype: "background_tasks_changed" },
+        ],
+      },
+    },
     keyRetryNotification: { method: "_claude/sdkMessage", params: { message: { subtype: "api_retry", error_status: 401 } } },
+    lostSessionMessage: "Please start a new session.",
+    taskListMethod: "_claude/sdkMessage",
+    fork: { countsCostFromZero: true },
   },
   {
     programs: ["codex", "codex-acp"],
@@ -46,12 +80,16 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     commandVariable: "CODEX_THREAD_ID",
     signIn: { methods: ["chat-gpt-device-code"] },
     failureNotification: { params: { update: { _meta: { codex: { threadStatus: { type: "systemError" } } } } } },
+    deletionMeta: { jetbrains: { air: { version: 1, capabilities: ["sessionIndex"] } } },
+    fork: { sharedHistoryMessage: "forked history still references it" },
   },
   {
     programs: ["opencode", "opencode-ai"],
     skillsFolder: ".opencode/skills",
     // Its only method reports success without signing in.
     signIn: { methods: [] },
+    holdsGuidance: true,
+    fork: { staysInFolder: true },
   },
   {
     programs: ["gemini", "gemini-cli"],
@@ -59,6 +97,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     signIn: { methods: ["oauth-personal"], env: { NO_BROWSER: "true" }, announcement: "Please visit the following URL to authorize" },
     modeMessagePrefix: "[MODE_UPDATE] ",
     readsMissingFilesAsEmpty: true,
+    readsErrorsAsTextUntil: "0.72.0",
+    holdsGuidance: true,
   },
 ];
 

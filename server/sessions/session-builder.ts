@@ -1,4 +1,4 @@
-import { mkdir, readFile } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import type { DurableEvent } from "../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
@@ -6,14 +6,13 @@ import type { TurnCredits } from "../billing/turn-charges.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import type { OpenTurns } from "../core/storage/session-database.ts";
 import type { Storage } from "../core/storage/storage.ts";
-import { replaceFile } from "../core/util/replace-file.ts";
 import type { Uploads } from "../files/uploads/uploads.ts";
 import { FileVersions } from "../files/workspace/file-versions.ts";
 import { copyKeptFile, keepFileOfAgent } from "../files/workspace/kept-files.ts";
-import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import type { AgentEnvironment } from "./agent/agent-driver.ts";
 import { NO_CHOICES, type WantedSetting, wantedSettings } from "./agent/chosen-settings.ts";
 import type { SettingsEventType } from "./agent/last-settings.ts";
+import { MemoryFile } from "./agent/memory-file.ts";
 import type { Provisions } from "./agent/provisions.ts";
 import { readChoices } from "./agent/read-choices.ts";
 import { transcriptFiles } from "./agent/transcript-files.ts";
@@ -146,7 +145,6 @@ export class SessionBuilder {
     const { layout } = storage;
     const workspace = layout.workspace(sessionId);
     await mkdir(workspace, { recursive: true });
-    const memory = layout.agentMemory(sessionId);
     const filesPlaced = (folder: string) => files.captureBaseline(folder, signal);
     const provided = await provisions.collect({ tenantId, session, workspace, filesPlaced, signal });
     // Without a baseline, the first turn reports the files as created.
@@ -156,7 +154,7 @@ export class SessionBuilder {
       provisions: provided,
       workspace,
       signal,
-      memory: { read: () => readFile(memory, "utf8").catch(nullIfMissing), write: (text) => replaceFile(memory, text) },
+      memory: new MemoryFile(layout, sessionId),
       transcripts: transcriptFiles(layout, sessionId),
       conversation: new EarlierConversation(storage, sessionId),
       keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, warningsTo(logger)),

@@ -2,6 +2,7 @@ import { constants } from "node:fs";
 import { copyFile, mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { DurableEvent, FileChanged, FileRestored, Fork, Session, SessionRepository } from "../../generated/gateway/types.ts";
+import { isForkable, parseStoredSession } from "../agents/acp/agent-memory.ts";
 import { invalidField } from "../core/request/gateway-error.ts";
 import type { Statement } from "../core/storage/requests.ts";
 import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, type SessionTotals } from "../core/storage/session-totals.ts";
@@ -10,6 +11,7 @@ import { copyBaseline, executableMode } from "../files/workspace/copy-baseline.t
 import { keptFileHashes, relinkKeptFiles } from "../files/workspace/kept-files.ts";
 import { copyToWorkspace } from "../files/workspace/workspace.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
+import { MemoryFile } from "./agent/memory-file.ts";
 import { copyTranscripts } from "./agent/transcript-files.ts";
 import { creationEntry } from "./audited-session.ts";
 import type { HistoryService } from "./history/history-service.ts";
@@ -31,6 +33,7 @@ export interface SessionForkerOptions {
 }
 
 const PAGE_EVENTS = 1000;
+const CHANGES_CONVERSATION: ReadonlySet<DurableEvent["type"]> = new Set(["turn_started", "session_rewound"]);
 
 /** Creates a session from the log of another one up to an event, with the workspace files as of that event. */
 export class SessionForker {
@@ -78,10 +81,24 @@ export class SessionForker {
     Object.assign(record, { status, inputTokens, outputTokens, cost, lastSeq: log.lastSeq });
     await this.#copyFiles(source.record.id, record.id, copied);
     await copyTranscripts(this.#options.storage.layout, source.record.id, record.id, copied.turnIds);
+    if (copied.openTurn === null) await this.#offerAgentSession(source, untilSeq, record.id);
     // Files that were removed meanwhile have been skipped.
     if (source.deletion !== null) throw sessionNotFound(source.record.id);
     await this.#options.storage.applyWal({ sessionId: record.id });
     return copied.openTurn;
+  }
+
+  /** Lets the fork's agent continue from its own session of the original, unless that contains turns which the fork lacks. */
+  async #offerAgentSession(source: SessionRuntime, untilSeq: number, forkId: string): Promise<void> {
+    const { storage, history } = this.#options;
+    const sessionId = source.record.id;
+    // Read the memory before the log: a turn that begins in between then changes the first or shows in the second.
+    const memory = await new MemoryFile(storage.layout, sessionId).read();
+    if (memory === null || !isForkable(parseStoredSession(memory))) return;
+    await source.log.whenCommitted(source.log.lastSeq);
+    const { texts, hasMore } = await history.eventTexts(source, untilSeq, PAGE_EVENTS);
+    if (hasMore || texts.some((text) => CHANGES_CONVERSATION.has((JSON.parse(text) as DurableEvent).type))) return;
+    await new MemoryFile(storage.layout, forkId).setOriginal({ sessionId, memory });
   }
 
   /** Copies all stored file versions, and writes the newest version of each file to the workspace. */

@@ -8,6 +8,7 @@ import { ActivityService } from "./activity-service.ts";
 import { AgentChecks } from "./agent/agent-checks.ts";
 import { AgentSignIns } from "./agent/agent-sign-ins.ts";
 import { AgentSignInsOperations } from "./agent/agent-sign-ins-operations.ts";
+import { CopyRemover } from "./agent/copy-remover.ts";
 import { OfferedSettings } from "./agent/offered-settings.ts";
 import { EventStreams } from "./event-streams.ts";
 import { HistoryService } from "./history/history-service.ts";
@@ -52,6 +53,8 @@ export function sessionsModule(
 ) {
   const { catalogue, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
   const { layout } = storage;
+  const checks = new AgentChecks({ catalogue, provisions, layout, now });
+  const copies = new CopyRemover({ storage, checks, gateways, now, log });
   const sessions = new SessionsService({
     storage,
     sessions: directory,
@@ -64,6 +67,7 @@ export function sessionsModule(
     repositories: integrations.repositories,
     defaultsOf: settings.defaultsOf,
     releaseCredits: (tenantId, sessionId) => credits.releaseSession(tenantId, sessionId),
+    copies,
     onDeleted: (tenantId, sessionId) => {
       void settings.configuration.forgetSession(tenantId, sessionId);
       podium?.records.releaseSession(sessionId).catch((error: unknown) => {
@@ -77,9 +81,8 @@ export function sessionsModule(
   const history = new HistoryService(storage);
   const streams = new EventStreams(broadcaster, storage.sessionEvents);
   const files = new FilesService(storage);
-  const restoring = new RestoreService({ storage, files, logger: log });
+  const restoring = new RestoreService({ storage, files, copies, logger: log });
   const forker = new SessionForker({ storage, directory, sessions, history });
-  const checks = new AgentChecks({ catalogue, provisions, layout, now });
   const signIns = new AgentSignIns({ catalogue, layout, gateways, now });
   const offered = new OfferedSettings({ catalogue, checks, release: (sessionId) => podium?.records.releaseSession(sessionId), now });
   return {
@@ -105,6 +108,7 @@ export function sessionsModule(
       }),
     },
     messages: { sessions, activity: new ActivityService(activity), turns, settings: new SettingsService(), history, files, restoring },
+    jobs: [copies.job],
     stop: () => signIns.close(),
     auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "name" }],
   } satisfies Module & Sessions;

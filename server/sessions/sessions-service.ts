@@ -28,6 +28,7 @@ import type { Statement } from "../core/storage/requests.ts";
 import type { Storage } from "../core/storage/storage.ts";
 import { SerialQueue } from "../core/util/serial-queue.ts";
 import type { ActivityFeed } from "./activity/activity-feed.ts";
+import type { CopyRemover } from "./agent/copy-remover.ts";
 import { changeEntry, creationEntry } from "./audited-session.ts";
 import { initialSettingsEvents } from "./initial-settings.ts";
 import type { Broadcaster } from "./log/broadcaster.ts";
@@ -59,6 +60,7 @@ export interface SessionsServiceOptions {
   repositories: SessionRepositories;
   /** Returns the defaults of a project for its sessions. @throws GatewayError CONFIG_UNAVAILABLE */
   defaultsOf: (tenantId: string, projectId: string) => Promise<SessionDefaults>;
+  copies: Pick<CopyRemover, "after">;
   /** Called when a session was deleted, to remove in the background what other parts hold for it. */
   onDeleted: (tenantId: string, sessionId: string) => void;
   now: () => number;
@@ -305,15 +307,17 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     return { session: toSession(record), version: record.version };
   }
 
-  async #remove({ session, origin, membership: { tenantId } }: SessionCall): Promise<void> {
-    const { storage, sessions, repositories, releaseCredits, onDeleted, logger } = this.#options;
+  async #remove(call: SessionCall): Promise<void> {
+    const { session, origin } = call;
+    const { tenantId } = call.membership;
+    const { storage, sessions, repositories, copies, releaseCredits, onDeleted, logger } = this.#options;
     const { id } = session.record;
     await session.close("deleted");
     await repositories.end(id);
     // The end of its turn is charged, and must precede the deletion in the journal.
     await session.log.whenPersisted();
     // Record the deletion first, so that a gateway that is killed here completes it after its restart.
-    await session.log.recordDeletion(origin);
+    await copies.after(call, () => session.log.recordDeletion(origin));
     await releaseCredits(tenantId, id).catch((error: unknown) =>
       logger.warn({ tenantId, sessionId: id, error }, "releasing credits failed"),
     );

@@ -200,8 +200,20 @@ enum Limit {
   /** Time within which an agent must end its turn when the gateway shuts down. After that, the agent is killed. */
   @unit("ms") agentShutdownTimeout: 2000,
 
-  /** Time without a turn after which an agent is shut down and its session becomes `inactive`. */
+  /**
+   * Time without a turn after which an agent is shut down and its session becomes `inactive`. The agent catalogue can override it with
+   * `idleMs`.
+   */
   @unit("ms") agentIdle: 600000,
+
+  /**
+   * Maximum time by which the background work of an agent program, such as a running command, delays its shutdown after `agentIdle`. The
+   * agent catalogue can override it with `backgroundMs`.
+   */
+  @unit("ms") agentBackground: 7200000,
+
+  /** Maximum time that guidance waits for a running tool call, if it has to interrupt the agent. */
+  @unit("ms") guidanceHold: 300000,
 
   /** Time for which the agents of a gateway that was killed wait for another one. */
   @unit("ms") agentHostWait: 900000,

@@ -72,6 +72,11 @@ model AgentEntry<Runtime extends string> {
   @maxValue(86400000)
   silenceMs?: safeint;
 
+  /** Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`. */
+  @minValue(1000)
+  @maxValue(86400000)
+  idleMs?: safeint;
+
   /**
    * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
    * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
@@ -138,6 +143,14 @@ model AcpAgent {
 
   /** Names of further environment variables to pass on from the gateway, for example the key of a model provider. */
   passEnv?: string[];
+
+  /**
+   * Maximum time in milliseconds by which background work, such as a running command, delays the shutdown after `idleMs`. Defaults to
+   * `agentBackground`.
+   */
+  @minValue(0)
+  @maxValue(604800000)
+  backgroundMs?: safeint;
 
   /** ID of the authentication method to use if the agent requires authentication. */
   authMethod?: string;

@@ -1,3 +1,4 @@
+import { ABILITY_CHECKS } from "./abilities.ts";
 import type { Checks } from "./check.ts";
 import { HISTORY_CHECKS } from "./history.ts";
 import { INTERRUPTION_CHECKS } from "./interruptions.ts";
@@ -6,4 +7,11 @@ import { SIGN_IN_CHECKS } from "./sign-in.ts";
 import { TURN_CHECKS } from "./turns.ts";
 
 /** The checks of a complete run. */
-export const ALL_CHECKS: Checks = { ...TURN_CHECKS, ...SETTINGS_CHECKS, ...INTERRUPTION_CHECKS, ...HISTORY_CHECKS, ...SIGN_IN_CHECKS };
+export const ALL_CHECKS: Checks = {
+  ...TURN_CHECKS,
+  ...SETTINGS_CHECKS,
+  ...INTERRUPTION_CHECKS,
+  ...HISTORY_CHECKS,
+  ...ABILITY_CHECKS,
+  ...SIGN_IN_CHECKS,
+};

@@ -32,6 +32,17 @@ export const INTERRUPTION_CHECKS: Checks = {
     assert(hasFinished && !events.some(({ type }) => type === "tool_error"), "The command was cancelled.");
   },
 
+  async "guidance outlives kill -9"(session, rig) {
+    const turn = await beginHeldCommand(session);
+    await session.joined.steer("Also use PAPAYA");
+    await rig.restart("SIGKILL");
+    await session.joined.steer("Also use GUAVA");
+    assert(await releaseCommand(session), "The command was cancelled.");
+    await completionOf(turn);
+    const last = rig.model.requests.findLast(({ body }) => body.includes("GUAVA"));
+    assert(last?.body.includes("PAPAYA"), "The model did not receive all guidance.");
+  },
+
   async "stop ends the command, and the queued turn runs"(session) {
     const turn = await beginHeldCommand(session);
     const queued = await session.begin([{ say: "Queued answer." }]);

@@ -28,6 +28,15 @@ export const TURN_CHECKS: Checks = {
     assert.equal(await readFile(session.path("new.txt"), "utf8"), "one\n");
   },
 
+  async "tells a missing file from an empty one"(session) {
+    const path = session.path("missing.txt");
+    const { events } = await session.run([{ read: path }, { edit: path, from: "", to: "one" }]);
+    assert(
+      session.has("missing.txt") || !JSON.stringify(events).includes("already exists"),
+      "The agent takes the file for an existing one.",
+    );
+  },
+
   async "edits a file"(session) {
     const path = session.path("old.txt");
     await writeFile(path, "one\ntwo\n");

@@ -3,7 +3,7 @@ import type { Tool, ToolCall } from "./model-api.ts";
 /** A use of a tool, independent of the agent. Paths are absolute. */
 export type Action =
   /** Codex runs commands in its sandbox without permission; with `leavesSandbox` it has to ask. */
-  | { readonly run: string; readonly leavesSandbox?: boolean }
+  | { readonly run: string; readonly leavesSandbox?: boolean; readonly inBackground?: boolean }
   | { readonly read: string }
   | { readonly write: string; readonly text: string }
   | { readonly edit: string; readonly from: string; readonly to: string };
@@ -31,6 +31,14 @@ function inputsByTool(action: Action): Record<string, ToolCall["input"]> {
   if ("run" in action) {
     const input = { command: action.run, description: "Run a command" };
     const escalation = action.leavesSandbox ? { sandbox_permissions: "require_escalated", justification: "The task needs it" } : {};
+    if (action.inBackground) {
+      return {
+        Bash: { ...input, run_in_background: true },
+        bash: { ...input, command: `nohup ${action.run} >/dev/null 2>&1 &` },
+        run_shell_command: { ...input, is_background: true },
+        exec_command: { cmd: action.run, yield_time_ms: 500 },
+      };
+    }
     return { Bash: input, bash: input, run_shell_command: input, exec_command: { cmd: action.run, yield_time_ms: 30_000, ...escalation } };
   }
   if ("read" in action) {

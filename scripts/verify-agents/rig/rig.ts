@@ -15,6 +15,10 @@ const KEYS = { ANTHROPIC_API_KEY: API_KEY, OPENAI_API_KEY: API_KEY, GEMINI_API_K
 /** Time limit of a call. Some wait for an agent to start, or for the gateway to restart, on a busy machine. */
 const CALL_LIMIT_MS = 150_000;
 
+/** Entry of the same agent that is shut down after `IDLE_MS` without a turn. */
+export const IMPATIENT = "impatient";
+export const IDLE_MS = 1000;
+
 export interface RigOptions {
   readonly agent: AgentName;
   /** An empty folder for the gateway's data and the agent's home. */
@@ -59,7 +63,7 @@ export class Rig {
     const tapped = recordsMessages ? { command: process.execPath, args: [WIRETAP, join(folder, "messages.log"), command, ...args] } : {};
     const entry: AcpAgent = { runtime: "acp", ...setup.entry, ...tapped };
     const agentsFile = join(folder, "agents.json");
-    await writeFile(agentsFile, JSON.stringify({ [agent]: entry }));
+    await writeFile(agentsFile, JSON.stringify({ [agent]: entry, [IMPATIENT]: { ...entry, idleMs: IDLE_MS } }));
     const gateway = await GatewayProcess.startWithoutEnd({ dataDir: join(folder, "data"), env: { ...env, AGENTS_FILE: agentsFile } });
     const rig = new Rig(agent, setup, model, gateway);
     await rig.client.connect();
@@ -74,9 +78,14 @@ export class Rig {
     return new RestClient({ url: this.gateway.url });
   }
 
+  /** Home folder of the agent. */
+  get home(): string {
+    return join(this.gateway.dataDir, "..", "home");
+  }
+
   /** Creates a session in which the agent asks for permission. */
-  async createSession(): Promise<ScriptedSession> {
-    const { id } = (await this.client.createSession({ agentType: this.#agent })).session;
+  async createSession(agentType: string = this.#agent): Promise<ScriptedSession> {
+    const { id } = (await this.client.createSession({ agentType })).session;
     const session = await this.#join(id);
     // Checks write files before the first turn, which would create the folder.
     await mkdir(session.workspace, { recursive: true });

@@ -3,13 +3,20 @@ import { type ClientConnection, type ContentBlock, methods } from "@agentclientp
 import type { AcpAgent, ErrorCode } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
-import { type KnownAgent, knownAgentOf } from "../known-agents.ts";
+import { type KnownAgent, knownAgentNamed, knownAgentOf } from "../known-agents.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { ProcessGroup } from "../process/process-group.ts";
 import { killStrays } from "../process/stray-processes.ts";
 import { Terminals } from "../process/terminals.ts";
 import { TurnCommands } from "../process/turn-commands.ts";
-import { type AgentContext, AgentError, type AgentInstance, type TurnInput, type TurnOutput } from "../runtime/agent-runtime.ts";
+import {
+  type AgentContext,
+  type AgentCopies,
+  AgentError,
+  type AgentInstance,
+  type TurnInput,
+  type TurnOutput,
+} from "../runtime/agent-runtime.ts";
 import type { TurnHost } from "../runtime/turn-host.ts";
 import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { AcpTurn } from "./acp-turn.ts";
@@ -20,6 +27,7 @@ import { AgentPrompts } from "./agent-prompts.ts";
 import { AgentSetup } from "./agent-setup.ts";
 import { AgentStream } from "./agent-stream.ts";
 import { Authentication } from "./authentication.ts";
+import { listsWork } from "./background-tasks.ts";
 import { connectTo, type RequestContext } from "./client-connection.ts";
 import { ConfiguredSecrets } from "./configured-secrets.ts";
 import { ContextRestorer } from "./context-restorer.ts";
@@ -32,6 +40,7 @@ import { PendingUpdates, requireTurn, showsActivity } from "./pending-updates.ts
 import { promptContent } from "./prompt-content.ts";
 import { PromptFailure } from "./prompt-failure.ts";
 import { LINE_UNITS, readStderr } from "./read-stderr.ts";
+import { deleteSessions } from "./session-delete.ts";
 import { isSlowRequest } from "./slow-requests.ts";
 import { StartProgress } from "./start-progress.ts";
 import { TerminalOwners } from "./terminal-owners.ts";
@@ -97,6 +106,9 @@ export class AcpInstance implements AgentInstance, RequestContext {
   #running: Promise<unknown> = Promise.resolve();
   readonly #prompts: AgentPrompts;
   readonly #runner: TurnRunner;
+  readonly #commands: TurnCommands;
+  /** Whether the agent's last list of its background tasks contains work. */
+  #hasTasks = false;
   readonly #pending = new PendingUpdates();
   /** Time of the last replayed update. */
   #replayedAt = Number.NEGATIVE_INFINITY;
@@ -128,7 +140,9 @@ export class AcpInstance implements AgentInstance, RequestContext {
       onNotification: (notification) => {
         failure.notified(notification);
         this.#authentication.notified(notification);
+        if (notification.method === this.known?.taskListMethod) this.#hasTasks = listsWork(notification.params) ?? this.#hasTasks;
       },
+      readsErrorsAsText: () => this.#setup.readsErrorsAsText,
       onResult: (request, result) => this.#setup.answered(request, result),
       isSlow: (method) => isSlowRequest(method, this.host !== null || this.#turn?.hosted.isUsed === true),
       ready: async () => {
@@ -148,9 +162,15 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#connection = connectTo({ readable: readable.pipeThrough(requireTurn(() => this.#needTurn())), writable }, this);
     this.#authentication = new Authentication({ agent: this.#connection.agent, entry, setup: this.#setup });
     const [connection, authentication] = [this.#connection, this.#authentication];
-    this.#prompts = new AgentPrompts({ connection, authentication, failure, sessionId: () => this.sessionId ?? "" });
-    const commands = new TurnCommands(this.#terminals, agentId, () => this.known?.commandVariable);
-    this.#runner = new TurnRunner(this.#prompts, commands, () => this.#restorer?.taken());
+    this.#prompts = new AgentPrompts({
+      connection,
+      authentication,
+      failure,
+      sessionId: () => this.sessionId ?? "",
+      known: () => this.known,
+    });
+    this.#commands = new TurnCommands(this.#terminals, agentId, () => this.known?.commandVariable);
+    this.#runner = new TurnRunner(this.#prompts, this.#commands, () => this.#restorer?.taken());
     this.#stderrRead = readStderr(group.stderr, (line) => {
       this.#log.warn("agent wrote to standard error", line);
       this.#lastOutput.push(line, performance.now());
@@ -164,6 +184,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
 
   get known(): KnownAgent | undefined {
     return this.#setup.known;
+  }
+
+  get readsMissingFilesAsEmpty(): boolean {
+    return this.known?.readsMissingFilesAsEmpty === true && !this.#setup.readsErrorsAsText;
   }
 
   get keepFile(): AgentContext["keepFile"] {
@@ -188,7 +212,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
    * @throws AgentError
    */
   async open(): Promise<void> {
-    const opened = openSession(this.#connection.agent, this.#authentication, this.root, this.#context);
+    const opened = openSession(this.#connection.agent, this.#authentication, this.root, this.#context, () => this.known);
     const died = this.exited.then((failure) => {
       const message = failure?.message ?? this.#explain("exited with code 0 before it was ready.");
       throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
@@ -210,6 +234,19 @@ export class AcpInstance implements AgentInstance, RequestContext {
     } finally {
       progress.stop();
     }
+  }
+
+  /**
+   * Lets the agent delete sessions of its former processes. Called instead of `open`.
+   *
+   * @throws AgentError
+   */
+  deleteCopies({ ids, program = "" }: AgentCopies): Promise<void> {
+    return deleteSessions(this.#connection.agent, this.#authentication, ids, this.known ?? knownAgentNamed(program));
+  }
+
+  async hasBackgroundWork(): Promise<boolean> {
+    return this.#hasTasks || (await this.#commands.isAnyRunning());
   }
 
   /** Creates the error for an agent that is running but did not become ready. */
@@ -245,6 +282,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     const mapper = new EventMapper({ root: this.root, output, usage: this.#usage, now, unfinished: this.#unfinished, terminals });
     const hosted = new HostedTerminals({ root: this.root, output: terminals, warn: (message, text) => this.#log.warn(message, text) });
     const turn = new AcpTurn(output, mapper, hosted, terminals);
+    if (this.#session?.canFork) this.#writer?.revise();
     this.#usage.beginTurn();
     this.#turn = turn;
     this.#terminals.output = terminals;
@@ -272,7 +310,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   steer(content: string): void {
-    if (this.#turn !== null) this.#runner.steer(this.#turn, content, this.#session?.canSteer === true);
+    const delivery = this.#session?.canSteer ? "inject" : this.known?.holdsGuidance ? "hold" : "interrupt";
+    if (this.#turn !== null) this.#runner.steer(this.#turn, content, delivery);
   }
 
   async setMode(modeId: string): Promise<void> {
@@ -302,6 +341,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   async #blocksOf(turn: AcpTurn, input: TurnInput): Promise<ContentBlock[]> {
+    // A fork must see the new revision before the agent has the prompt.
+    if (this.#session?.canFork) await this.#writer?.written;
     const blocks = await promptContent(input, this.#session?.promptCapabilities ?? {}, this.root, turn.output);
     if (turn.isCancelled || this.#restorer === null) return blocks;
     return this.#restorer.complete(blocks, (event) => turn.output.emit(event));

@@ -4,7 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
 import { markEnvironment } from "../process/stray-processes.ts";
-import type { AgentContext, AgentInstance, AgentRuntime } from "../runtime/agent-runtime.ts";
+import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime } from "../runtime/agent-runtime.ts";
 import type { SignInContext } from "../runtime/sign-in-context.ts";
 import { AcpInstance } from "./acp-instance.ts";
 import { readStoredSession } from "./agent-memory.ts";
@@ -45,7 +45,13 @@ export class AcpRuntime implements AgentRuntime {
     return signIn(this.#entry, context);
   }
 
-  async #start(context: AgentContext): Promise<AcpInstance> {
+  async deleteCopies(copies: AgentCopies, context: AgentContext): Promise<void> {
+    const instance = await this.#start(context, (started) => started.deleteCopies(copies));
+    await instance.close();
+  }
+
+  /** @param use the first requests to the agent. If they fail, it is killed. */
+  async #start(context: AgentContext, use = (instance: AcpInstance) => instance.open()): Promise<AcpInstance> {
     const { env = {}, passEnv, credentials = [] } = this.#entry;
     const given = context.provisions.environment;
     const withoutCredentials = Object.fromEntries(Object.entries(given).filter(([name]) => !credentials.includes(name)));
@@ -59,7 +65,7 @@ export class AcpRuntime implements AgentRuntime {
     context.signal.addEventListener("abort", abandon);
     try {
       context.signal.throwIfAborted();
-      await instance.open();
+      await use(instance);
       return instance;
     } catch (error) {
       const { startMs = LIMITS.agentStartTimeout } = this.#entry;

@@ -28,6 +28,8 @@ export class AcpTurn {
   #hasAgentEnded = false;
   /** Resolves when a condition for the end of the turn has changed. */
   #changed = Promise.withResolvers<void>();
+  /** Wakes `whileToolRuns`. */
+  #onActivity: () => void = () => undefined;
 
   constructor(output: TurnOutput, mapper: EventMapper, hosted: HostedTerminals, terminalOwners: TerminalOwners) {
     this.output = output;
@@ -54,6 +56,16 @@ export class AcpTurn {
   /** Records activity of the agent. */
   recordActivity(): void {
     this.#activeAt = performance.now();
+    this.#onActivity();
+  }
+
+  /** Resolves when no tool call is open, or the agent waits for a user. Only one caller may wait at a time. */
+  async whileToolRuns(): Promise<void> {
+    while (this.mapper.hasOpenToolCalls && this.#openRequests === 0) {
+      await new Promise<void>((resolve) => {
+        this.#onActivity = resolve;
+      });
+    }
   }
 
   cancel(): void {
@@ -96,6 +108,7 @@ export class AcpTurn {
     const { promise, resolve } = Promise.withResolvers<null>();
     signal.addEventListener("abort", () => resolve(null), { once: true });
     this.#openRequests++;
+    this.#onActivity();
     try {
       return await Promise.race([ask(signal), promise]);
     } finally {
@@ -141,6 +154,11 @@ export class AcpTurn {
   cancelRequests(): void {
     this.#requests.abort();
     this.#requests = new AbortController();
+  }
+
+  /** Ends the tool calls of the commands that the agent leaves running after a completed turn. */
+  leaveCommandsRunning(): void {
+    if (!this.#hasAgentEnded) this.mapper.leaveCommandsRunning();
   }
 
   /**

@@ -20,6 +20,12 @@ export function asksForAuthentication(error: unknown): boolean {
   return error instanceof RequestError && error.code === RequestError.authRequired().code;
 }
 
+/** Whether an agent rejected a request because it does not have the session. */
+export function isSessionNotFound(error: unknown, sessionId: string): boolean {
+  if (!(error instanceof RequestError) || error.code !== RequestError.resourceNotFound().code) return false;
+  return isRecord(error.data) && Object.values(error.data).includes(sessionId);
+}
+
 /** Converts an agent's error response. Many agents put the reason into `data` instead of the message. */
 export function agentErrorOf(error: unknown, code: "AGENT_UNAVAILABLE" | "AGENT_FAILED"): AgentError {
   if (error instanceof AgentError) return error;

@@ -1,6 +1,9 @@
+import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { isRecord } from "../../core/util/is-record.ts";
-import type { AgentContext, AgentMemory } from "../runtime/agent-runtime.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { parsedRecord } from "../../core/util/parsed-json.ts";
+import type { AgentContext, AgentCopies, AgentMemory } from "../runtime/agent-runtime.ts";
 import type { FormerCost } from "./cost-counter.ts";
 import { textField } from "./json-fields.ts";
 
@@ -16,26 +19,53 @@ export interface StoredSession {
   readonly instructions?: string;
   /** Absent if the agent has reported no cost, or if an older version has stored the session. */
   readonly cost?: FormerCost;
+  /**
+   * IDs of this session and of those that it has replaced; empty if the agent cannot delete them. Absent if an older version has stored
+   * the session.
+   */
+  readonly copies?: readonly string[];
+  /** Name that the program has announced. Absent unless it can delete sessions. */
+  readonly program?: string;
+  /** Changes before each turn, so that a fork notices later turns. Absent if the agent cannot fork. */
+  readonly revision?: string;
+  /** Workspace of a fork, until the agent was told that the paths in its session are those of the original. */
+  readonly movedTo?: string;
 }
 
 /** Reads the session stored by a former process of an agent. Returns null if there is none, or it is invalid. */
 export async function readStoredSession(memory: AgentMemory): Promise<StoredSession | null> {
-  try {
-    const stored: unknown = JSON.parse((await memory.read()) ?? "null");
-    const acpSessionId = isRecord(stored) ? textField(stored, "acpSessionId") : undefined;
-    if (!isRecord(stored) || acpSessionId === undefined) return null;
-    const { attempts } = stored;
-    const instructions = textField(stored, "instructions");
-    const cost = formerCostOf(stored["cost"]);
-    return {
-      acpSessionId,
-      ...(typeof attempts === "number" ? { attempts } : {}),
-      ...(instructions === undefined ? {} : { instructions }),
-      ...(cost === undefined ? {} : { cost }),
-    };
-  } catch {
-    return null;
-  }
+  return parseStoredSession(await memory.read().catch(() => null));
+}
+
+/** Parses the text of an agent's memory. Returns null if it contains no valid session. Pure. */
+export function parseStoredSession(text: string | null): StoredSession | null {
+  const stored = parsedRecord(text ?? "");
+  const acpSessionId = stored === null ? undefined : textField(stored, "acpSessionId");
+  if (stored === null || acpSessionId === undefined) return null;
+  const { attempts, copies } = stored;
+  return {
+    acpSessionId,
+    ...omitUndefined({
+      attempts: typeof attempts === "number" ? attempts : undefined,
+      instructions: textField(stored, "instructions"),
+      cost: formerCostOf(stored["cost"]),
+      copies: Array.isArray(copies) ? copies.filter((id) => typeof id === "string") : undefined,
+      program: textField(stored, "program"),
+      revision: textField(stored, "revision"),
+      movedTo: textField(stored, "movedTo"),
+    }),
+  };
+}
+
+/** Returns the sessions that the agent has to delete when its memory is discarded. Pure. */
+export function copiesOf(stored: StoredSession | null): AgentCopies {
+  if (stored === null) return { ids: [] };
+  return { ids: stored.copies ?? [stored.acpSessionId], ...omitUndefined({ program: stored.program }) };
+}
+
+/** Whether the agent can fork a session, and that contains the conversation. Pure. */
+export function isForkable(stored: StoredSession | null): stored is StoredSession {
+  return stored?.revision !== undefined && stored.attempts === undefined;
 }
 
 /** Reads a stored total; undefined if it is not valid. */
@@ -75,8 +105,13 @@ export class SessionWriter {
 
   /** Stores what the agent's session contains of the conversation and the instructions. */
   setContext(known: Pick<StoredSession, "attempts" | "instructions">): void {
-    const { attempts: _attempts, instructions: _instructions, ...rest } = this.#session;
+    const { attempts: _attempts, instructions: _instructions, movedTo: _movedTo, ...rest } = this.#session;
     this.#write({ ...rest, ...known });
+  }
+
+  /** Stores a new `revision`. */
+  revise(): void {
+    this.#write({ ...this.#session, revision: randomUUID() });
   }
 
   /** Stores the total cost. No-op if it is undefined or unchanged. */

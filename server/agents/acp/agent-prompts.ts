@@ -1,15 +1,23 @@
 import { type ClientConnection, type ContentBlock, methods, type PromptResponse } from "@agentclientprotocol/sdk";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
+import type { KnownAgent } from "../known-agents.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { AcpTurn } from "./acp-turn.ts";
-import { agentErrorOf } from "./agent-failure.ts";
+import { agentErrorOf, isSessionNotFound } from "./agent-failure.ts";
 import { type Authentication, KeyError } from "./authentication.ts";
 import type { PromptFailure } from "./prompt-failure.ts";
 
 /** Response to a cancelled prompt. */
 export const CANCELLED: PromptResponse = { stopReason: "cancelled" };
+
+const LOST_SESSION: TurnOutcome = {
+  kind: "failed",
+  code: "AGENT_FAILED",
+  message: "The agent has lost its session. Send the prompt again to restart the agent.",
+  needsRestart: true,
+};
 
 export interface AgentPromptsOptions {
   readonly connection: ClientConnection;
@@ -17,6 +25,8 @@ export interface AgentPromptsOptions {
   readonly failure: PromptFailure;
   /** Returns the ID of the agent's session. */
   readonly sessionId: () => string;
+  /** Returns `AgentSetup.known`. */
+  readonly known: () => KnownAgent | undefined;
 }
 
 /** Sends requests about the agent's session. They never settle if the agent exits; `AgentInstance.exited` reports that. */
@@ -24,6 +34,7 @@ export class AgentPrompts {
   readonly #options: AgentPromptsOptions;
   #isPrompted = false;
   #keyError: KeyError | null = null;
+  #hasLostSession = false;
 
   constructor(options: AgentPromptsOptions) {
     this.#options = options;
@@ -34,9 +45,10 @@ export class AgentPrompts {
     return this.#isPrompted;
   }
 
-  /** The failure of the last prompt, if its key caused it or the agent has reported it outside of its response. */
+  /** The failure of the last prompt, if its key or the loss of its session caused it, or the agent has reported it outside of its response. */
   get failure(): TurnOutcome | null {
     const { failure, authentication } = this.#options;
+    if (this.#hasLostSession) return LOST_SESSION;
     const keyError = this.#keyError ?? (failure.isKeyRejected ? authentication.keyError() : null);
     if (keyError !== null) return { kind: "failed", ...keyError.failure, needsRestart: true };
     return failure.reason === null ? null : { kind: "failed", code: "AGENT_FAILED", message: safeMessage(failure.reason) };
@@ -57,6 +69,8 @@ export class AgentPrompts {
       if (connection.signal.aborted) return await new Promise<never>(() => undefined);
       // The protocol requires a result for a cancelled prompt, but some agents return an error.
       if (turn.isCancelled || turn.isGuided) return CANCELLED;
+      this.#hasLostSession = this.#showsLostSession(error);
+      if (this.#hasLostSession) return CANCELLED;
       if (!(error instanceof KeyError)) throw agentErrorOf(error, "AGENT_FAILED");
       this.#keyError = error;
       return CANCELLED;
@@ -95,6 +109,12 @@ export class AgentPrompts {
     const sent = connection.agent.notify(methods.agent.session.cancel, { sessionId: sessionId() });
     // Sending fails only if the agent has exited.
     sent.catch(() => undefined);
+  }
+
+  #showsLostSession(error: unknown): boolean {
+    const text = this.#options.known()?.lostSessionMessage;
+    if (text !== undefined && agentErrorOf(error, "AGENT_FAILED").message.includes(text)) return true;
+    return isSessionNotFound(error, this.#options.sessionId());
   }
 }
 

@@ -52,6 +52,17 @@ test.each([
   expect(values()).toEqual([isMode ? "plan" : "auto"]);
 });
 
+test.each([
+  ["0.9.0", true],
+  ["0.72.0", true],
+  ["0.100.0", false],
+  [undefined, false],
+])("Gemini CLI %s receives errors as texts: %s", (version, isText) => {
+  const { setup } = open({}, "gemini-cli");
+  setup.answered({ method: "initialize", params: {} }, { agentInfo: { version } });
+  expect(setup.readsErrorsAsText).toBe(isText);
+});
+
 test("updates that wait for a turn do not block the answer to a change", async () => {
   const pending = new PendingUpdates();
   pending.add({});

@@ -5,6 +5,7 @@ import { type KnownAgent, knownAgentNamed } from "../known-agents.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { modeOptionOf } from "../runtime/agent-settings.ts";
 import { type Fields, textField } from "./json-fields.ts";
+import { FORK } from "./session-fork.ts";
 import { commandsOf, modelOptionOf, modesOf, optionsOf } from "./settings-mapper.ts";
 
 const { session, initialize } = methods.agent;
@@ -21,6 +22,7 @@ export class AgentSetup {
   #known: KnownAgent | undefined;
   #account: AgentAccount | undefined;
   #hasReported = false;
+  #version: string | undefined;
 
   constructor(context: Pick<AgentContext, "settingsChanged" | "commandsChanged">, known: KnownAgent | undefined) {
     this.#context = context;
@@ -30,6 +32,12 @@ export class AgentSetup {
   /** The program's row in the table of known agents: by its command line, else by the name that it has announced. */
   get known(): KnownAgent | undefined {
     return this.#known;
+  }
+
+  /** See `KnownAgent.readsErrorsAsTextUntil`. */
+  get readsErrorsAsText(): boolean {
+    const newest = this.#known?.readsErrorsAsTextUntil;
+    return newest !== undefined && this.#version !== undefined && this.#version.localeCompare(newest, "en", { numeric: true }) <= 0;
   }
 
   /** Returns the request that sets an option, without the ID of the session. */
@@ -69,11 +77,14 @@ export class AgentSetup {
     const answer: Fields = isRecord(result) ? result : {};
     switch (method) {
       case initialize:
-        if (isRecord(answer["agentInfo"])) this.#known ??= knownAgentNamed(textField(answer["agentInfo"], "name") ?? "");
+        if (!isRecord(answer["agentInfo"])) break;
+        this.#known ??= knownAgentNamed(textField(answer["agentInfo"], "name") ?? "");
+        this.#version = textField(answer["agentInfo"], "version");
         break;
       case session.new:
       case session.load:
       case session.resume:
+      case FORK:
         if (isRecord(answer["modes"])) this.#modes = modesOf(answer["modes"]);
         if (Array.isArray(answer["configOptions"])) this.#options = optionsOf(answer["configOptions"]);
         if (isRecord(answer["models"])) this.#models = modelOptionOf(answer["models"]);

@@ -5,6 +5,7 @@ import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts"
 import { OutputThrottle } from "../process/output-throttle.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import type { AgentLog } from "./agent-log.ts";
+import { textOfError } from "./handle-request.ts";
 import { LineSplitter, LineTooLongError } from "./line-splitter.ts";
 import { classify, type RpcId } from "./rpc-message.ts";
 
@@ -34,6 +35,8 @@ export interface AgentStreamOptions {
   readonly onUpdate: (params: unknown) => Promise<void> | undefined;
   /** Called with each notification, before `onUpdate`. */
   readonly onNotification?: (notification: { method: string; params: unknown }) => void;
+  /** See `AgentSetup.readsErrorsAsText`. */
+  readonly readsErrorsAsText?: () => boolean;
   /** Called with a request of the gateway and its result, before later messages are handled. */
   readonly onResult: (request: SentRequest, result: unknown) => void;
   /**
@@ -161,7 +164,8 @@ export class AgentStream {
   }
 
   #send(message: AnyMessage): void {
-    this.#options.stdin.write(`${lineOf(message)}\n`);
+    const isTextError = "error" in message && this.#options.readsErrorsAsText?.() === true;
+    this.#options.stdin.write(`${lineOf(isTextError ? { ...message, error: textOfError(message.error) } : message)}\n`);
     if (!("id" in message)) return;
     if ("method" in message) {
       this.#sent.set(message.id, { method: message.method, params: message.params });
@@ -186,7 +190,7 @@ export class AgentStream {
 }
 
 /** Serializes a message on a single line, also for programs that split lines at other characters than a line feed. */
-function lineOf(message: AnyMessage): string {
+function lineOf(message: object): string {
   return wellFormedJson(JSON.stringify(message)).replace(LINE_ENDS, (end) => `\\u${end.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 

@@ -7,7 +7,6 @@ import {
   RequestError,
   type Stream,
 } from "@agentclientprotocol/sdk";
-import type { KnownAgent } from "../known-agents.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { hostTerminalId } from "../runtime/host-terminal-id.ts";
 import type { TurnHost } from "../runtime/turn-host.ts";
@@ -27,8 +26,8 @@ export interface RequestContext {
   /** The running turn. */
   readonly turn: AcpTurn | null;
   readonly terminals: TerminalRequests;
-  /** See `AgentSetup.known`. */
-  readonly known: KnownAgent | undefined;
+  /** See `KnownAgent`. */
+  readonly readsMissingFilesAsEmpty: boolean;
   readonly keepFile: AgentContext["keepFile"];
   /** File and terminal access provided by the client of the running turn. Null if no turn is running, or the gateway provides it. */
   readonly host: TurnHost | null;
@@ -47,7 +46,7 @@ export function connectTo(stream: Stream, context: RequestContext): ClientConnec
     .onRequest(fs.readTextFile, ({ params, signal }) =>
       handleRequest(() => {
         const file = readHostedFile(context.host?.files.read ?? null, context.root, checked(params), withdrawn(context, signal));
-        return context.known?.readsMissingFilesAsEmpty ? file.catch(emptyIfMissing) : file;
+        return context.readsMissingFilesAsEmpty ? file.catch(emptyIfMissing) : file;
       }),
     )
     .onRequest(fs.writeTextFile, ({ params, signal }) =>

@@ -32,6 +32,7 @@ function restorerOf(session: Partial<OpenSession> = {}, conversation: MessageHis
     sessionId: "s",
     promptCapabilities: {},
     canSteer: false,
+    canFork: false,
     isFormer: false,
     reason: "It is new.",
     attempts: 0,

@@ -38,6 +38,8 @@ export class ContextRestorer {
   #knownInstructions: string | undefined;
   /** Hash of the instructions that a prompt has included since the agent responded. */
   #sentInstructions: string | undefined;
+  /** See `StoredSession.movedTo`. */
+  #movedTo: string | undefined;
 
   constructor(context: RestorerContext, session: OpenSession, writer: SessionWriter) {
     this.#context = context;
@@ -45,6 +47,7 @@ export class ContextRestorer {
     this.#writer = writer;
     this.#attempts = session.attempts;
     this.#knownInstructions = session.stored.instructions;
+    this.#movedTo = session.stored.movedTo;
   }
 
   /**
@@ -54,16 +57,24 @@ export class ContextRestorer {
    * @param emit writes an event of the turn
    */
   async complete(prompt: ContentBlock[], emit: (event: AgentEvent) => void): Promise<ContentBlock[]> {
-    return this.#withInstructions(await this.#withConversation(prompt, emit));
+    return this.#withMove(this.#withInstructions(await this.#withConversation(prompt, emit)));
   }
 
   /** Called when the agent responds to a prompt. */
   taken(): void {
-    if (this.#phase !== "sent" && this.#sentInstructions === undefined) return;
+    if (this.#phase !== "sent" && this.#sentInstructions === undefined && this.#movedTo === undefined) return;
+    this.#movedTo = undefined;
     if (this.#phase === "sent") this.#phase = "done";
     this.#knownInstructions = this.#sentInstructions ?? this.#knownInstructions;
     this.#sentInstructions = undefined;
     this.#store();
+  }
+
+  /** Tells the agent of a fork about its workspace. It would otherwise change the original's files, by the paths of its earlier tool calls. */
+  #withMove(prompt: ContentBlock[]): ContentBlock[] {
+    if (this.#movedTo === undefined) return prompt;
+    const note = `This conversation was forked. It continues in ${this.#movedTo}, which has copies of the files. The working directory of the earlier messages belongs to another session now: do not use its absolute paths.`;
+    return this.#with(prompt, "workspace:///fork.txt", note);
   }
 
   #withInstructions(prompt: ContentBlock[]): ContentBlock[] {

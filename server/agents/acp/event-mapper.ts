@@ -104,6 +104,11 @@ export class EventMapper {
     return this.#toolCalls.withoutTerminal;
   }
 
+  /** See `ToolCalls.leaveCommandsRunning`. */
+  leaveCommandsRunning(): void {
+    this.#toolCalls.leaveCommandsRunning();
+  }
+
   /** Ends the open tool calls with an error. */
   endToolCalls(message: string): void {
     this.#toolCalls.endAll(message);

@@ -90,7 +90,7 @@ test.each([["--load"], ["--resume"]])(
     const memory = memoryOf(null);
     const first = await startTestAgent([flag], { context: { memory } });
     const remembered = memory.text;
-    expect(JSON.parse(remembered ?? "")).toEqual({ acpSessionId: expect.stringMatching(/^session-/) });
+    expect(JSON.parse(remembered ?? "")).toEqual({ acpSessionId: expect.stringMatching(/^session-/), copies: [] });
     await first.instance.close();
     const second = await startTestAgent([flag], { context: { memory, workspace: first.workspace } });
     expect(memory.text).toBe(remembered);

@@ -10,16 +10,19 @@ import {
   RequestError,
 } from "@agentclientprotocol/sdk";
 import { isRecord } from "../../core/util/is-record.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
+import type { KnownAgent } from "../known-agents.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 import { agentErrorOf } from "./agent-failure.ts";
-import { formerCostOf, readStoredSession, type StoredSession, storeSession } from "./agent-memory.ts";
+import { copiesOf, formerCostOf, readStoredSession, type StoredSession, storeSession } from "./agent-memory.ts";
 import type { Authentication } from "./authentication.ts";
 import { objectsOf, textField } from "./json-fields.ts";
+import { announces, forkOriginal } from "./session-fork.ts";
 import { announcesSteering } from "./steering.ts";
 
 /** Capabilities of the gateway as a client of agents. */
-const CAPABILITIES: ClientCapabilities = {
+export const CAPABILITIES: ClientCapabilities = {
   fs: { readTextFile: true, writeTextFile: true },
   terminal: true,
   session: { configOptions: { boolean: {} } },
@@ -32,7 +35,9 @@ export interface OpenSession {
   readonly promptCapabilities: PromptCapabilities;
   /** Whether the agent accepts guidance while a prompt runs. */
   readonly canSteer: boolean;
-  /** Whether it is the session of the agent's former process, which contains the earlier conversation. */
+  /** Whether the agent can fork its session into another workspace. */
+  readonly canFork: boolean;
+  /** Whether it is the session of the agent's former process, or a fork of one, and so contains the earlier conversation. */
   readonly isFormer: boolean;
   /** Reason why the agent has a new session; empty if it has reopened its former one. */
   readonly reason: string;
@@ -43,9 +48,11 @@ export interface OpenSession {
 }
 
 /**
- * Initializes an agent and opens a session. Reopens the session of the former process if the agent supports that.
+ * Initializes an agent and opens a session. If the agent supports that, reopens the session of the former process, or forks that of the
+ * original session.
  *
  * @param root absolute path of the workspace
+ * @param knownAgent returns `AgentSetup.known`
  * @throws AgentError
  */
 export async function openSession(
@@ -53,13 +60,16 @@ export async function openSession(
   authentication: Authentication,
   root: string,
   { memory, conversation, warn, signal, mcpServers: given }: AgentContext,
+  knownAgent: () => KnownAgent | undefined,
 ): Promise<OpenSession> {
   try {
     const initialized = await initialize(agent);
     authentication.offered = methodIds(initialized);
     const capabilities = isRecord(initialized.agentCapabilities) ? initialized.agentCapabilities : {};
     const promptCapabilities: PromptCapabilities = isRecord(capabilities.promptCapabilities) ? capabilities.promptCapabilities : {};
-    const canSteer = announcesSteering(initialized);
+    const { fork = {} } = knownAgent() ?? {};
+    const canFork = announces(initialized, "fork") && fork.staysInFolder !== true;
+    const abilities = { promptCapabilities, canSteer: announcesSteering(initialized), canFork };
     const opening = { cwd: root, mcpServers: usableServers(given, initialized, warn), ...authentication.sessionFields };
     const stored = await readStoredSession(memory);
     let reason = stored === null ? "The agent was started here for the first time." : "The agent does not support reopening sessions.";
@@ -73,27 +83,45 @@ export async function openSession(
           const cost = stored.cost ?? formerCostOf(await conversation.cost().catch(() => null));
           await authentication.run(reopen);
           const known = cost === undefined ? stored : { ...stored, cost };
-          return { sessionId, promptCapabilities, canSteer, isFormer: true, reason: "", attempts: 0, stored: known };
+          return { sessionId, ...abilities, isFormer: true, reason: "", attempts: 0, stored: known };
         }
       } catch (error) {
         reason = `The agent failed to reopen its former session: ${agentErrorOf(error, "AGENT_UNAVAILABLE").message}`;
         warn("failed to reopen the session of an agent, creating a new one", { reason: String(error) });
         // If the agent exited because of the former session, it would do so at every start. Do not reopen that session
         // again.
-        if (!(error instanceof RequestError || signal.aborted)) await storeSession(memory, { acpSessionId: sessionId, attempts: 0 }, warn);
+        if (!(error instanceof RequestError || signal.aborted)) await storeSession(memory, { ...stored, attempts: 0 }, warn);
       }
+    }
+    const mayFork = stored === null && canFork;
+    const forked = mayFork ? await forkOriginal(agent, authentication, opening, { memory, warn }, fork) : null;
+    const earlier = copiesOf(stored ?? forked?.stored ?? null).ids;
+    if (forked?.isExact) {
+      const own = { ...forked.stored, ...deletable(initialized, earlier) };
+      await storeSession(memory, own, warn);
+      return { sessionId: own.acpSessionId, ...abilities, isFormer: true, reason: "", attempts: 0, stored: own };
     }
     const created = await authentication.run(() => agent.request(methods.agent.session.new, opening));
     const sessionId = isRecord(created) ? textField(created, "sessionId") : undefined;
     if (sessionId === undefined) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent opened a session without an ID." });
     const attempts = stored?.attempts ?? 0;
     const knowsAll = (await conversation.count().catch(() => null)) === 0;
-    const fresh = { acpSessionId: sessionId, ...(knowsAll ? {} : { attempts }) };
+    const fresh = { acpSessionId: sessionId, ...(knowsAll ? {} : { attempts }), ...deletable(initialized, [...earlier, sessionId]) };
     await storeSession(memory, fresh, warn);
-    return { sessionId, promptCapabilities, canSteer, isFormer: false, reason, attempts, stored: fresh };
+    return { sessionId, ...abilities, isFormer: false, reason, attempts, stored: fresh };
   } catch (error) {
     throw agentErrorOf(error, "AGENT_UNAVAILABLE");
   }
+}
+
+/** Returns the fields of a stored session by which the agent's sessions are deleted later. */
+function deletable(initialized: InitializeResponse, sessionIds: readonly string[]): Pick<StoredSession, "copies" | "program"> {
+  if (!announces(initialized, "delete")) return { copies: [] };
+  const { agentInfo } = initialized;
+  return {
+    copies: [...new Set(sessionIds)],
+    ...omitUndefined({ program: isRecord(agentInfo) ? textField(agentInfo, "name") : undefined }),
+  };
 }
 
 /** @throws AgentError if the agent uses another version of the protocol */
@@ -126,7 +154,7 @@ function reopening(
 }
 
 /** Returns the authentication methods that do not require a user at a terminal. */
-function methodIds({ authMethods }: InitializeResponse): string[] {
+export function methodIds({ authMethods }: InitializeResponse): string[] {
   return objectsOf(authMethods).flatMap((method) => {
     const id = textField(method, "id");
     return id === undefined || method["type"] === "terminal" ? [] : [id];

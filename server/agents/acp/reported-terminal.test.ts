@@ -66,3 +66,23 @@ test("the end of the turn does not report the exit of a command that is still ru
 test.each([null, "text", { terminal_output_delta: "text" }, output(7), output("")])("%j is no output", (meta) => {
   expect(eventsOf({ status: "in_progress", _meta: meta }).map(({ type }) => type)).not.toContain("terminal.stream");
 });
+
+test("a command that outlives its turn has a result, and its end is reported in a later turn", () => {
+  const events: AgentEvent[] = [];
+  const unfinished = new Map();
+  const turn = () =>
+    new ToolCalls(
+      "/ws",
+      (event) => events.push(event),
+      () => 0,
+      unfinished,
+    );
+  const first = turn();
+  first.update({ toolCallId: "t", ...START });
+  first.update({ toolCallId: "other", status: "in_progress" });
+  first.leaveCommandsRunning();
+  expect(events.at(-1)).toMatchObject({ type: "tool_result", toolCallId: "t", output: "The command continues in the background." });
+  expect(first.hasOpen).toBe(true);
+  turn().update({ toolCallId: "t", status: "completed", _meta: exit({ exit_code: 0 }) });
+  expect(events.slice(-2).map(({ type }) => type)).toEqual(["terminal.complete", "tool_result"]);
+});

@@ -1,8 +1,10 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { announcesSteering, Steering } from "./steering.ts";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { announcesSteering, type Delivery, Steering } from "./steering.ts";
 
 /** Creates a running turn whose agent answers `_session/steering` with `answer`. */
-function running(answer: () => Promise<unknown>) {
+function running(answer: () => Promise<unknown>, delivery: Delivery = "inject") {
+  const tool = Promise.withResolvers<void>();
   const requests = new AbortController();
   const kept: string[] = [];
   const turn = {
@@ -13,11 +15,12 @@ function running(answer: () => Promise<unknown>) {
     withdrawn: requests.signal,
     guide: (content: string) => void kept.push(content),
     cancelRequests: () => requests.abort(),
+    whileToolRuns: () => tool.promise,
   };
   const prompts = { isPrompted: true, steer: vi.fn((_content: string) => answer()), cancel: vi.fn() };
   const steering = new Steering(prompts);
-  for (const content of ["first", "second"]) steering.steer(turn, content, true);
-  return { turn, kept, prompts, steering };
+  for (const content of ["first", "second"]) steering.steer(turn, content, delivery);
+  return { turn, kept, prompts, steering, endTool: tool.resolve };
 }
 
 const never = () => new Promise<never>(() => undefined);
@@ -59,6 +62,30 @@ test.each([
 test("a stop does not wait for the agent to accept guidance", async () => {
   const { turn, kept, prompts, steering } = running(never);
   await vi.waitFor(() => expect(prompts.steer).toHaveBeenCalled());
+  turn.isCancelled = true;
+  turn.cancelRequests();
+  await steering.delivered;
+  expect(kept).toEqual([]);
+});
+
+test.each<[string, (held: ReturnType<typeof running>) => unknown]>([
+  ["the tool call ends", ({ endTool }) => endTool()],
+  ["the prompt ends", ({ steering }) => steering.promptEnded()],
+  ["the limit is reached", () => vi.advanceTimersByTimeAsync(2000)],
+])("held guidance interrupts the agent when %s", async (_, release) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const held = running(never, "hold");
+  await vi.advanceTimersByTimeAsync(LIMITS.guidanceHold - 1000);
+  expect(held.prompts.cancel).not.toHaveBeenCalled();
+  await release(held);
+  await held.steering.delivered;
+  expect(held.kept).toEqual(["first", "second"]);
+});
+
+test("a stop discards held guidance", async () => {
+  const { turn, kept, steering } = running(never, "hold");
+  await Promise.resolve();
   turn.isCancelled = true;
   turn.cancelRequests();
   await steering.delivered;

@@ -1,4 +1,5 @@
 import type { InitializeResponse } from "@agentclientprotocol/sdk";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import type { AcpTurn } from "./acp-turn.ts";
@@ -9,8 +10,17 @@ const ACCEPT_MS = 10_000;
 /** Outcomes of `_session/steering` after which the agent has the guidance. */
 const ACCEPTED: readonly unknown[] = ["injected", "startedNewTurn"];
 
-type SteeredTurn = Pick<AcpTurn, "isCancelled" | "isGuided" | "withdrawn" | "guide" | "cancelRequests">;
+type SteeredTurn = Pick<AcpTurn, "isCancelled" | "isGuided" | "withdrawn" | "guide" | "cancelRequests" | "whileToolRuns">;
 type Prompts = Pick<AgentPrompts, "isPrompted" | "steer" | "cancel">;
+
+/**
+ * Way in which guidance reaches an agent:
+ *
+ * - `inject`: by `_session/steering`, while its prompt continues;
+ * - `interrupt`: its prompt is cancelled, and the guidance becomes the next one;
+ * - `hold`: like `interrupt`, but after its running tool calls, or after `guidanceHold`.
+ */
+export type Delivery = "inject" | "hold" | "interrupt";
 
 /** Whether an agent announces the extension `_session/steering`. */
 export function announcesSteering({ _meta: meta }: InitializeResponse): boolean {
@@ -18,15 +28,14 @@ export function announcesSteering({ _meta: meta }: InitializeResponse): boolean 
   return isRecord(steering) && steering["supported"] === true;
 }
 
-/**
- * Delivers guidance in order. An agent with the extension `_session/steering` receives it while its prompt continues. For any other, and
- * if the agent does not accept it, the prompt is cancelled and the guidance becomes the next one.
- */
+/** Delivers guidance in order. An agent that does not accept injected guidance is interrupted. */
 export class Steering {
   readonly #prompts: Prompts;
   /** The last turn in which the agent has accepted guidance. */
   #accepted: SteeredTurn | null = null;
   #delivered: Promise<void> = Promise.resolve();
+  /** Aborted when the running prompt ends. */
+  #prompt = new AbortController();
 
   constructor(prompts: Prompts) {
     this.#prompts = prompts;
@@ -42,16 +51,28 @@ export class Steering {
     return this.#accepted === turn;
   }
 
-  /** @param isAnnounced see `announcesSteering` */
-  steer(turn: SteeredTurn, content: string, isAnnounced: boolean): void {
-    if (!isAnnounced) {
+  steer(turn: SteeredTurn, content: string, delivery: Delivery): void {
+    if (delivery === "interrupt") {
       this.#interrupt(turn, content);
       return;
     }
     this.#delivered = this.#delivered.then(async () => {
-      if (await this.#inject(turn, content)) this.#accepted = turn;
+      if (delivery === "hold") await this.#hold(turn);
+      if (delivery === "inject" && (await this.#inject(turn, content))) this.#accepted = turn;
       else if (!turn.isCancelled) this.#interrupt(turn, content);
     });
+  }
+
+  /** Releases guidance that waits for a tool call. */
+  promptEnded(): void {
+    this.#prompt.abort();
+    this.#prompt = new AbortController();
+  }
+
+  async #hold(turn: SteeredTurn): Promise<void> {
+    if (!this.#prompts.isPrompted || turn.isGuided) return;
+    const released = AbortSignal.any([turn.withdrawn, this.#prompt.signal]);
+    await waitAtMost(untilAborted(turn.whileToolRuns(), released), LIMITS.guidanceHold).catch(() => undefined);
   }
 
   /** Returns whether the agent has accepted the guidance. */

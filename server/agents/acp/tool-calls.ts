@@ -185,12 +185,24 @@ export class ToolCalls {
 
   /** Ends all open tool calls with an error. */
   endAll(message: string): void {
+    for (const call of this.#open.values()) this.#abandon(call, message);
+  }
+
+  /** Ends the tool calls whose commands the agent still runs, with a result that says so. The agent reports their end in a later turn. */
+  leaveCommandsRunning(): void {
     for (const call of this.#open.values()) {
-      if (!call.called) this.#call(call);
-      this.#end(call, message);
-      const { toolCallId, toolName, known } = call;
-      if (this.#unfinished.size < MAX_OPEN_CALLS) this.#unfinished.set(toolCallId, { toolName, ...labelOf(known.title, known.kind) });
+      if (call.terminal === undefined || call.terminal.exit !== undefined || call.known.status !== "in_progress") continue;
+      call.known.output = "The command continues in the background.";
+      this.#abandon(call, null);
     }
+  }
+
+  /** Ends a tool call that the agent has not ended. */
+  #abandon(call: OpenCall, failure: string | null): void {
+    if (!call.called) this.#call(call);
+    this.#end(call, failure);
+    const { toolCallId, toolName, known } = call;
+    if (this.#unfinished.size < MAX_OPEN_CALLS) this.#unfinished.set(toolCallId, { toolName, ...labelOf(known.title, known.kind) });
   }
 
   #start(toolCallId: string, fields: Fields): OpenCall | undefined {

@@ -4,7 +4,7 @@ import type { TurnCommands } from "../process/turn-commands.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import { type AgentPrompts, CANCELLED, outcomeOf } from "./agent-prompts.ts";
-import { Steering } from "./steering.ts";
+import { type Delivery, Steering } from "./steering.ts";
 
 /**
  * Runs the turns of an agent: sends a prompt, sends another one each time guidance interrupts it, and waits until the agent
@@ -37,16 +37,17 @@ export class TurnRunner {
     this.#isOnItsOwn = prompt === null;
     await this.#commands.begin();
     try {
-      return await this.#converse(turn, prompt);
+      const outcome = await this.#converse(turn, prompt);
+      if (outcome.kind === "complete") turn.leaveCommandsRunning();
+      return outcome;
     } finally {
       // An agent may report the end of a command. That report must not start another turn.
       if (turn.isCancelled && (await this.#commands.kill())) await turn.whenSilent({ isAnswered: true, endsWithResponse: false });
     }
   }
 
-  /** @param isAnnounced whether the agent accepts guidance while a prompt runs */
-  steer(turn: AcpTurn, content: string, isAnnounced: boolean): void {
-    this.#steering.steer(turn, content, isAnnounced);
+  steer(turn: AcpTurn, content: string, delivery: Delivery): void {
+    this.#steering.steer(turn, content, delivery);
   }
 
   async #converse(turn: AcpTurn, prompt: (() => Promise<ContentBlock[]>) | null): Promise<TurnOutcome> {
@@ -80,7 +81,7 @@ export class TurnRunner {
   }
 
   async #prompt(turn: AcpTurn, blocks: ContentBlock[]): Promise<TurnOutcome> {
-    const response = await this.#prompts.prompt(turn, [...blocks, ...turn.takeGuidance()]);
+    const response = await this.#prompts.prompt(turn, [...blocks, ...turn.takeGuidance()]).finally(() => this.#steering.promptEnded());
     if (response !== CANCELLED) this.#onAnswer();
     if (isRecord(response)) turn.mapper.promptUsage(response);
     if (turn.isCancelled || turn.isGuided) return { kind: "cancelled" };

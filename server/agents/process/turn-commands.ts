@@ -41,6 +41,15 @@ export class TurnCommands {
     return hadProcesses || terminals.length > 0;
   }
 
+  /** Returns whether a command of any turn is running. Without a variable, processes that have outlived their parent count as commands. */
+  async isAnyRunning(): Promise<boolean> {
+    if (this.#terminals.running.length > 0) return true;
+    if (this.#variable() !== undefined) return (await this.#processes()).length > 0;
+    const ids = await findMarked(this.#agentId);
+    const parents = await Promise.all(ids.map(parentOf));
+    return parents.some((parent) => parent !== null && parent !== process.pid && !ids.includes(parent));
+  }
+
   async #processes(): Promise<number[]> {
     const variable = this.#variable();
     return variable === undefined ? [] : findMarked(this.#agentId, variable);

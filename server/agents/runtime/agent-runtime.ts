@@ -167,6 +167,16 @@ export interface AgentContext {
 export interface AgentMemory {
   read(): Promise<string | null>;
   write(text: string): Promise<void>;
+  /** For the first start in a fork: returns the memory of the original session, or null if that has changed since the fork. */
+  ofOriginal?(): Promise<string | null>;
+}
+
+/** Conversations that an agent program has stored by itself, outside of the session's folder. */
+export interface AgentCopies {
+  /** IDs of the agent's own sessions. */
+  readonly ids: readonly string[];
+  /** Name that the program has announced. */
+  readonly program?: string;
 }
 
 /** Storage for a text of each turn, which clients never receive. Forks copy it; exports do not. */
@@ -224,6 +234,8 @@ export interface AgentInstance {
   listen?(output: TurnOutput): Promise<TurnOutcome>;
   /** Whether the agent is active without a turn. */
   readonly isActive?: boolean;
+  /** Returns whether commands or tasks of earlier turns are running, which a shutdown would end. Never rejects. */
+  hasBackgroundWork?(): Promise<boolean>;
   /** Called when another turn is waiting: a turn started by the agent itself should end soon. */
   finishSoon?(): void;
   /** Cancels the running turn. `prompt` then resolves with `cancelled`. */
@@ -267,6 +279,12 @@ export interface AgentRuntime {
    * @throws AgentError if the sign-in fails
    */
   signIn?(context: SignInContext): Promise<void>;
+  /**
+   * Deletes the agent's copies of conversations. Omitted if it keeps none.
+   *
+   * @throws AgentError
+   */
+  deleteCopies?(copies: AgentCopies, context: AgentContext): Promise<void>;
 }
 
 /** Failure of an agent. Its message may be sent to clients. */

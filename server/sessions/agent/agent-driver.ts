@@ -17,6 +17,7 @@ import { failureOf } from "./agent-failure.ts";
 import { AgentProfile, type RequestedChange } from "./agent-profile.ts";
 import type { WantedSetting } from "./chosen-settings.ts";
 import { DrivenTurn, type OutputLog } from "./driven-turn.ts";
+import { IdleWatch } from "./idle-watch.ts";
 import { redactedContext } from "./redacted-context.ts";
 import { awaitChange, SettingsRestorer } from "./settings-restorer.ts";
 import { SilenceWatch } from "./silence-watch.ts";
@@ -76,7 +77,7 @@ export class AgentDriver {
   #captureStop = new AbortController();
   #silence: SilenceWatch | undefined;
   #stopTimer: NodeJS.Timeout | undefined;
-  #idleTimer: NodeJS.Timeout | undefined;
+  #idle: IdleWatch | undefined;
 
   constructor(options: AgentDriverOptions) {
     this.#options = options;
@@ -123,7 +124,7 @@ export class AgentDriver {
   async prompt({ turnId, text, attachments = [], startedBy }: AcceptedTurn): Promise<void> {
     const instance = this.#instance;
     if (instance === undefined) return;
-    clearTimeout(this.#idleTimer);
+    this.#idle?.stop();
     const turn = new DrivenTurn({
       turnId,
       log: this.#options.log,
@@ -377,14 +378,18 @@ export class AgentDriver {
   }
 
   #startIdleTimer(): void {
-    clearTimeout(this.#idleTimer);
-    if (this.#instance !== undefined) this.#idleTimer = setTimeout(() => this.#options.report({ kind: "idle" }), LIMITS.agentIdle);
+    this.#idle?.stop();
+    const instance = this.#instance;
+    if (instance === undefined) return;
+    const { idleMs = LIMITS.agentIdle, backgroundMs = LIMITS.agentBackground } = this.#options.agent;
+    const hasBackgroundWork = async () => (await instance.hasBackgroundWork?.()) === true;
+    this.#idle = new IdleWatch({ idleMs, backgroundMs, hasBackgroundWork, onIdle: () => this.#options.report({ kind: "idle" }) });
   }
 
   #clearTimers(): void {
     this.#silence?.stop();
     clearTimeout(this.#stopTimer);
-    clearTimeout(this.#idleTimer);
+    this.#idle?.stop();
   }
 }
 

@@ -7,7 +7,11 @@ export function redactedContext(context: AgentContext, secrets: SecretValues): A
   const { memory, transcripts } = context;
   return {
     ...context,
-    memory: { read: () => memory.read(), write: (text) => memory.write(secrets.remove(text)) },
+    memory: {
+      read: () => memory.read(),
+      write: (text) => memory.write(secrets.remove(text)),
+      ofOriginal: async () => (await memory.ofOriginal?.()) ?? null,
+    },
     transcripts: {
       read: (turnId) => transcripts.read(turnId),
       create: (turnId, text) => transcripts.create(turnId, secrets.remove(text)),

@@ -1,4 +1,3 @@
-import { readFile } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import type { AgentCommand, HostClientAbilities, HostedAgent, ModelUsage } from "../../../generated/gateway/types.ts";
 import { type DrivenAgent, drivenAgent } from "../../agents/driven-agent.ts";
@@ -10,10 +9,9 @@ import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Layout } from "../../core/storage/layout.ts";
-import { replaceFile } from "../../core/util/replace-file.ts";
 import { keepFileOfAgent } from "../../files/workspace/kept-files.ts";
-import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { AgentDriver, type AgentEnvironment } from "../agent/agent-driver.ts";
+import { MemoryFile } from "../agent/memory-file.ts";
 import { transcriptFiles } from "../agent/transcript-files.ts";
 import type { Input } from "../state/session-machine.ts";
 import { OpenCalls, outcomeOf } from "./calls.ts";
@@ -295,7 +293,6 @@ export class HostedSession {
   async #prepare(signal: AbortSignal): Promise<AgentEnvironment> {
     const { sessionId, layout } = this.#options;
     const { workspace, provisions, chosenSettings } = (await this.#call("prepareWorkspace", [], signal)) as SentEnvironment;
-    const memory = layout.agentMemory(sessionId);
     const ask =
       (method: keyof Conversation) =>
       (...args: unknown[]) =>
@@ -311,7 +308,7 @@ export class HostedSession {
       workspace,
       chosenSettings,
       signal,
-      memory: { read: () => readFile(memory, "utf8").catch(nullIfMissing), write: (text) => replaceFile(memory, text) },
+      memory: new MemoryFile(layout, sessionId),
       transcripts: transcriptFiles(layout, sessionId),
       conversation,
       keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, (message, error) => this.#warn(message, error)),

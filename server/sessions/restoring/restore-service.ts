@@ -8,6 +8,7 @@ import type { Storage } from "../../core/storage/storage.ts";
 import type { FilesService } from "../../files/workspace/files-service.ts";
 import type { RestoreTarget } from "../../files/workspace/staged-restore.ts";
 import { normalizePath, resolveInside } from "../../files/workspace/workspace-path.ts";
+import type { CopyRemover } from "../agent/copy-remover.ts";
 import type { Query } from "../history/history.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
@@ -17,6 +18,7 @@ import { countUnversionedChanges, startOfTurn, type TurnStart, wasLastTurnInterr
 export interface RestoreServiceOptions {
   storage: Storage;
   files: FilesService;
+  copies: Pick<CopyRemover, "after">;
   logger: Logger;
 }
 
@@ -50,18 +52,20 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
         const unversioned = await countUnversionedChanges(query);
         const { userId } = membership;
         const options = { afterSeq: session.log.lastSeq, forgetsAgent: true };
-        await session.restoreFiles(
-          plan.targets,
-          options,
-          async (files, left) => {
-            session.append([
-              { type: "session_rewound", fromTurnId: turnId, afterSeq, userId, ...leftFields([...plan.left, ...left], unversioned) },
-              ...files.map((file) => ({ type: "file_restored" as const, ...file, userId })),
-            ]);
-            session.log.keepAnswer(keep(turnId));
-            await onRecorded();
-          },
-          this.#loggerOf(call),
+        await this.#options.copies.after(call, () =>
+          session.restoreFiles(
+            plan.targets,
+            options,
+            async (files, left) => {
+              session.append([
+                { type: "session_rewound", fromTurnId: turnId, afterSeq, userId, ...leftFields([...plan.left, ...left], unversioned) },
+                ...files.map((file) => ({ type: "file_restored" as const, ...file, userId })),
+              ]);
+              session.log.keepAnswer(keep(turnId));
+              await onRecorded();
+            },
+            this.#loggerOf(call),
+          ),
         );
       }),
     );

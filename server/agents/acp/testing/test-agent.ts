@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { closeSync, existsSync } from "node:fs";
+import { appendFileSync, closeSync, existsSync } from "node:fs";
 import { Readable, Writable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import {
@@ -24,6 +24,9 @@ import {
 
 const [, , ...args] = process.argv;
 const has = (flag: string) => args.includes(flag);
+
+/** File in which the agent lists the sessions that it forks and deletes. It announces both only with the flag `--keeps`. */
+const kept = args.find((arg) => arg.startsWith("--keeps="))?.slice("--keeps=".length);
 
 /** Context of a command. */
 interface Scene {
@@ -301,6 +304,9 @@ const DEEDS: Readonly<Record<string, (scene: Scene) => Promise<PromptResponse>>>
     const { code, message, data } = JSON.parse(rest) as { code: number; message: string; data?: unknown };
     throw new RequestError(code, message, data);
   },
+  async lose({ sessionId }) {
+    throw RequestError.sessionNotFound(sessionId);
+  },
   async reason({ rest }) {
     return { stopReason: rest } as PromptResponse;
   },
@@ -489,6 +495,7 @@ if (has("--deaf")) {
       ...(has("--mcp-http") ? { mcpCapabilities: { http: true } } : {}),
       loadSession: has("--load"),
       ...(has("--resume") ? { sessionCapabilities: { resume: {} } } : {}),
+      ...(kept === undefined ? {} : { sessionCapabilities: { fork: {}, delete: {} } }),
       promptCapabilities: { image: has("--image"), audio: has("--audio"), embeddedContext: has("--embedded") },
     },
     authMethods: [
@@ -533,6 +540,18 @@ if (has("--deaf")) {
       ({ cwd } = params);
       mcpServers = params.mcpServers;
       return setupAnswer();
+    })
+    .onRequest(
+      "session/fork",
+      (params) => params as { sessionId: string },
+      async ({ params }) => {
+        appendFileSync(kept ?? "", `fork ${params.sessionId}\n`);
+        return { sessionId: `session-${process.pid}-${++sessions}` };
+      },
+    )
+    .onRequest(methods.agent.session.delete, async ({ params }) => {
+      appendFileSync(kept ?? "", `delete ${params.sessionId}\n`);
+      return {};
     })
     .onRequest(methods.agent.session.setMode, async ({ params }) => {
       if (params.modeId === "broken") throw new RequestError(-32603, "The mode is broken.");

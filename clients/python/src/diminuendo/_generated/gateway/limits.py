@@ -193,7 +193,17 @@ AGENT_SHUTDOWN_TIMEOUT: Final = 2000
 """Time within which an agent must end its turn when the gateway shuts down. After that, the agent is killed. In ms."""
 
 AGENT_IDLE: Final = 600000
-"""Time without a turn after which an agent is shut down and its session becomes `inactive`. In ms."""
+"""Time without a turn after which an agent is shut down and its session becomes `inactive`. The agent catalogue can override it with
+`idleMs`. In ms.
+"""
+
+AGENT_BACKGROUND: Final = 7200000
+"""Maximum time by which the background work of an agent program, such as a running command, delays its shutdown after `agentIdle`. The
+agent catalogue can override it with `backgroundMs`. In ms.
+"""
+
+GUIDANCE_HOLD: Final = 300000
+"""Maximum time that guidance waits for a running tool call, if it has to interrupt the agent. In ms."""
 
 AGENT_HOST_WAIT: Final = 900000
 """Time for which the agents of a gateway that was killed wait for another one. In ms."""

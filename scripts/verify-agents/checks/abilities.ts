@@ -1,0 +1,95 @@
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { readFile, writeFile } from "node:fs/promises";
+import { setTimeout as sleep } from "node:timers/promises";
+import { promisify } from "node:util";
+import { parentOf } from "../../../server/agents/process/process-table.ts";
+import { IDLE_MS, IMPATIENT, type Rig } from "../rig/rig.ts";
+import { type CompletedTurn, type ScriptedSession, wasSent } from "../rig/scripted-session.ts";
+import type { Checks } from "./check.ts";
+
+const POLL_MS = 100;
+
+/** Checks of forks, deletion, background work and crashes. */
+export const ABILITY_CHECKS: Checks = {
+  async "a fork works in its own folder, and outlives the original"(session, rig) {
+    const original = await session.run([{ run: "echo tool | tr a-z A-Z | sed s/$/-42/" }], { text: "Remember MANGO" });
+    const fork = await rig.fork(session);
+    const first = await fork.run([{ run: "touch forked" }]);
+    assert(fork.has("forked") && !session.has("forked"), "The fork works in the folder of the original.");
+    const [before, after] = [original, first].map(({ end }) => Number(end.usage.cost?.amount ?? 0).toFixed(6));
+    assert(after === before, `The same turn costs ${before} in the original, and ${after} in the fork.`);
+    if ((await memoryOf(session)).revision !== undefined) {
+      assert(isLoaded(first) && wasSent(first, "TOOL-42"), "The agent can fork, but the fork lacks its tool calls.");
+    }
+    await deleteWithCopies(session, rig);
+    await rig.restart("SIGTERM");
+    const later = await fork.run([{ run: "touch later" }]);
+    assert(wasSent(later, "MANGO") && fork.has("later"), "The fork has lost its conversation or its folder.");
+    assert(isLoaded(later) || !isLoaded(first), "The agent's session of the fork was lost with the original.");
+  },
+
+  async "a fork knows no later turn"(session, rig) {
+    await session.run([], { text: "Remember MANGO" });
+    const fork = await rig.fork(session);
+    await session.run([], { text: "Remember LYCHEE" });
+    const turn = await fork.run();
+    assert(wasSent(turn, "MANGO") && !wasSent(turn, "LYCHEE"), "The fork has another conversation than its log.");
+  },
+
+  async "deleting a session deletes the agent's transcript"(session, rig) {
+    await session.run([], { text: "Remember TAMARIND" });
+    const { acpSessionId, copies } = await memoryOf(session);
+    await deleteWithCopies(session, rig);
+    assert(copies.length > 0, "The agent does not announce session/delete.");
+    const { stdout } = await promisify(execFile)("find", [rig.home, "-type", "f", "-name", `*${acpSessionId}*.jsonl`]);
+    assert.equal(stdout, "");
+  },
+
+  async "an idle agent stays while its background command runs"(_, rig) {
+    const session = await rig.createSession(IMPATIENT);
+    let isInactive = false;
+    await writeFile(session.path("held.sh"), "until [ -e released ]; do sleep 0.1; done; touch finished\n");
+    const { events } = await session.run([{ run: "sh held.sh", inBackground: true }]);
+    assert(!events.some(({ type }) => type === "tool_error"), "The command is reported as failed.");
+    session.joined.on("session_state", ({ status }) => {
+      isInactive ||= status === "inactive";
+    });
+    await sleep(3 * IDLE_MS);
+    assert(!isInactive, "The agent was shut down.");
+    await writeFile(session.path("released"), "");
+    while (!isInactive) await sleep(POLL_MS);
+    assert(session.has("finished"), "The command was killed.");
+  },
+
+  async "the conversation continues after the agent's inner process is killed"(session) {
+    await session.run([{ run: "echo $PPID > parent" }], { text: "Remember MANGO" });
+    const inner = Number(await readFile(session.path("parent"), "utf8"));
+    // In a sandbox, a command does not see the agent's processes.
+    if (inner > 2 && (await parentOf(inner)) !== null) process.kill(inner, "SIGKILL");
+    // The first turn may be the one that notices it.
+    await (await session.begin([])).ended;
+    assert(wasSent(await session.run(), "MANGO"), "The conversation is lost.");
+  },
+};
+
+/** Reads what the gateway has stored about the agent's session. */
+async function memoryOf(session: ScriptedSession): Promise<{ acpSessionId: string; copies: string[]; revision?: string }> {
+  return JSON.parse(await readFile(session.path("../agent.json"), "utf8"));
+}
+
+function isLoaded({ events }: CompletedTurn): boolean {
+  return events.some((event) => event.type === "context.restored" && event.how === "loaded");
+}
+
+/** Deletes a session, and waits until its agent has deleted its copies. */
+async function deleteWithCopies({ id }: ScriptedSession, { client, rest }: Rig): Promise<void> {
+  await client.deleteSession({ sessionId: id });
+  for (;;) {
+    const jobs = (await rest.jobs.list({})).body.items.filter(({ type }) => type === "agent.delete_copies");
+    assert(!jobs.some(({ state }) => state === "failed"), `The deletion failed: ${JSON.stringify(jobs)}`);
+    // A copy that a fork uses is deleted later.
+    if (jobs.every(({ runAt }) => Date.parse(runAt ?? "") > Date.now())) return;
+    await sleep(POLL_MS);
+  }
+}

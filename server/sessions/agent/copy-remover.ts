@@ -1,0 +1,89 @@
+import { copiesOf, readStoredSession } from "../../agents/acp/agent-memory.ts";
+import { knownAgentNamed } from "../../agents/known-agents.ts";
+import type { AgentCopies } from "../../agents/runtime/agent-runtime.ts";
+import { addJob } from "../../core/jobs/add-job.ts";
+import { FinalError, type JobDefinition, JobError, type JobType, LaterError } from "../../core/jobs/job.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { Gateways } from "../../core/util/gateways.ts";
+import { onAllGateways } from "../../core/util/on-all-gateways.ts";
+import type { SessionCall } from "../session-call.ts";
+import type { AgentChecks } from "./agent-checks.ts";
+import { MemoryFile } from "./memory-file.ts";
+
+interface Deletion {
+  readonly agentType: string;
+  /** The user who has deleted or rewound the session. */
+  readonly userId: string;
+  readonly copies: AgentCopies;
+}
+
+const DELETE_JOB: JobType<Deletion> = "agent.delete_copies";
+/** Time limit of an attempt, in ms. It includes the wait for other starts of agents. */
+const TIME_LIMIT_MS = 300_000;
+/** Interval of attempts to delete a copy that a fork uses, in ms. */
+const SHARED_RETRY_MS = 86_400_000;
+
+export interface CopyRemoverOptions {
+  readonly storage: Storage;
+  readonly checks: Pick<AgentChecks, "check">;
+  readonly gateways: Gateways;
+  readonly now: () => number;
+  readonly log: Logger;
+}
+
+/** Lets agent programs delete their own copies of conversations, in jobs. Each job starts the program once on every gateway. */
+export class CopyRemover {
+  readonly job: JobDefinition<Deletion>;
+  readonly #options: CopyRemoverOptions;
+
+  constructor(options: CopyRemoverOptions) {
+    this.#options = options;
+    // The copies are in the home folders of all gateways that have run the agent.
+    const deleteEverywhere = onAllGateways<Deletion & { tenantId: string }>(options.gateways, DELETE_JOB, (deletion) =>
+      this.#delete(deletion.tenantId, deletion),
+    );
+    this.job = {
+      type: DELETE_JOB,
+      timeLimit: TIME_LIMIT_MS,
+      removeWhenDone: true,
+      run: (deletion, { tenantId }) =>
+        deleteEverywhere({ ...deletion, tenantId }).catch((error: unknown) => {
+          throw this.#failureOf(error, deletion.copies);
+        }),
+    };
+  }
+
+  /**
+   * Runs a change that discards the memory of a session's agent, and then schedules the deletion of the agent's copies. The agent must have
+   * exited. Rejects only if the change does.
+   */
+  async after({ session, membership: { tenantId, userId } }: SessionCall, change: () => Promise<void>): Promise<void> {
+    const { storage, log } = this.#options;
+    const { id: sessionId, agentType } = session.record;
+    const copies = copiesOf(await readStoredSession(new MemoryFile(storage.layout, sessionId)));
+    await change();
+    if (copies.ids.length === 0) return;
+    await storage
+      .transact({ kind: "registry", tenantId }, addJob({ type: DELETE_JOB, input: { agentType, userId, copies }, priority: "low", userId }))
+      .catch((error: unknown) => log.warn({ tenantId, sessionId, error }, "scheduling the deletion of an agent's copies failed"));
+  }
+
+  /** @throws GatewayError with the agent's failure, which another gateway receives as it is */
+  async #delete(tenantId: string, { agentType, userId, copies }: Deletion): Promise<void> {
+    const { ready, message } = await this.#options.checks.check(agentType, { tenantId, userId }, async (runtime, context) =>
+      runtime.deleteCopies?.(copies, context),
+    );
+    if (!ready) throw new GatewayError("AGENT_FAILED", message ?? "The agent failed to delete its copy.");
+  }
+
+  /** Converts the failure of an attempt for the job. */
+  #failureOf(error: unknown, { program = "" }: AgentCopies): unknown {
+    if (!(error instanceof GatewayError)) return error;
+    if (error.code === "AGENT_NOT_FOUND") return new FinalError(error.message);
+    const shared = knownAgentNamed(program)?.fork?.sharedHistoryMessage;
+    if (shared === undefined || !error.message.includes(shared)) return new JobError(error.message);
+    return new LaterError(this.#options.now() + SHARED_RETRY_MS, "A fork still uses the agent's copy of the conversation.");
+  }
+}
