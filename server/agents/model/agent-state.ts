@@ -2,8 +2,6 @@ import { z } from "zod";
 import type { AgentContext, AgentMemory } from "../runtime/agent-runtime.ts";
 
 const State = z.object({
-  /** ID of the mode. */
-  mode: z.string().optional(),
   /** Hashes of the permissions that users gave for the session, oldest first. */
   allowed: z.array(z.string()).optional(),
   /** Summary of the conversation up to an event of the session. */

@@ -34,7 +34,7 @@ export interface CreateToolsOptions {
 
 /** Creates the tools of a model agent, and its modes. */
 export function createTools({ context, root, groups, contextTokens, state }: CreateToolsOptions): { tools: ToolSet; modes: AgentModes } {
-  const modes = new AgentModes(state);
+  const modes = new AgentModes();
   const resultUnits = Math.min(MAX_RESULT_UNITS, Math.floor(contextTokens / 2));
   const { host, warn, provisions, mcpServers, keepFile } = context;
   const sources: ToolSource[] = [];

@@ -1,6 +1,5 @@
 import type { SessionModes } from "../../../../generated/gateway/types.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
-import type { AgentState } from "../agent-state.ts";
 import type { NeededPermission } from "./tool.ts";
 
 /** Modes by ID, with the permissions that a call needs in each. */
@@ -14,13 +13,9 @@ type ModeId = keyof typeof MODES;
 
 const DEFAULT_MODE: ModeId = "ask";
 
-/** The mode of a model agent: decides which tool calls need a permission. */
+/** The mode of a model agent: decides which tool calls need a permission. The session applies it whenever the agent starts. */
 export class AgentModes {
-  readonly #state: AgentState;
-
-  constructor(state: AgentState) {
-    this.#state = state;
-  }
+  #current = DEFAULT_MODE;
 
   /** The modes for `settingsChanged`. */
   get modes(): SessionModes {
@@ -36,12 +31,7 @@ export class AgentModes {
   /** @throws AgentError for an unknown mode */
   async set(modeId: string): Promise<void> {
     if (!isMode(modeId)) throw new AgentError({ code: "AGENT_FAILED", message: "The agent has no such mode." });
-    await this.#state.change({ mode: modeId });
-  }
-
-  get #current(): ModeId {
-    const { mode = "" } = this.#state.fields;
-    return isMode(mode) ? mode : DEFAULT_MODE;
+    this.#current = modeId;
   }
 }
 

@@ -63,10 +63,10 @@ test("what is allowed for the session covers the same command only, and survives
   expect(await next.call("run_command", { command: "echo 1", folder: "." })).toMatchObject({ isError: true });
 });
 
-test("a mode survives the agent, and an unknown one is rejected", async () => {
+test("a new agent asks until its session applies a mode, and an unknown one is rejected", async () => {
   const { modes, memory } = await testTools();
   await modes.set("auto");
-  expect((await testTools({ memory })).modes.modes.currentModeId).toBe("auto");
+  expect((await testTools({ memory })).modes.modes.currentModeId).toBe("ask");
   await expect(modes.set("constructor")).rejects.toThrow("no such mode");
 });
 
