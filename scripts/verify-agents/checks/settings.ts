@@ -19,7 +19,10 @@ export const SETTINGS_CHECKS: Checks = {
   async "mode and model can be chosen for a new session"(_session, rig) {
     let chosen: { modeId: string; options: { model: string } } | undefined;
     const session = await rig.createSessionWith((offered) => {
-      const [modeId, model] = [readOnlyMode(offered), otherModel(offered)];
+      const modeId = readOnlyMode(offered);
+      const option = modelOption(offered);
+      // Not the last one: Claude Code replaces its smallest model in its plan mode.
+      const model = option?.choices?.find(({ value }) => value !== option.value)?.value;
       assert(model !== undefined, "No model is offered.");
       chosen = { modeId, options: { model } };
       return chosen;

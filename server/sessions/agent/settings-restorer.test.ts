@@ -9,7 +9,7 @@ function select(optionId: string, value: string, values: string[]): SessionOptio
   return { optionId, name: optionId, category: optionId, kind: "select", value, choices: values.map((one) => ({ value: one, name: one })) };
 }
 
-/** Returns the values of an agent that offers its mode as an option, and `effort` only with the large model; or why it is blocked. */
+/** Returns the values of an agent that offers its mode as an option, and `effort` and `plan` with the large model; or why it is blocked. */
 async function restored(hasModes: boolean, defaults: SettingValues, chosen: SettingValues): Promise<unknown> {
   const values: Record<string, string> = { mode: "auto", model: "large", effort: "low" };
   const current = (): AgentSettings => {
@@ -24,6 +24,7 @@ async function restored(hasModes: boolean, defaults: SettingValues, chosen: Sett
   const restorer = new SettingsRestorer(wantedSettings(choices, defaults), () => undefined);
   const setOption = async (optionId: string, value: string) => {
     values[optionId] = value;
+    if (value === "plan") values["model"] = "large";
     restorer.settingsChanged(current());
   };
   const instance = { exited: new Promise(() => undefined), setOption, setMode: (modeId: string) => setOption("mode", modeId) };
@@ -54,6 +55,7 @@ test.each<[string, boolean, SettingValues, SettingValues, unknown]>([
     { options: { effort: "high", model: "small" } },
     expect.stringContaining("mode, model."),
   ],
+  ["the agent may change the model for a mode", true, {}, { modeId: "plan", options: { model: "small" } }, "plan large low"],
   ["an unknown default blocks", true, { options: { efort: "high" } }, {}, expect.stringContaining("agent catalogue")],
 ])("%s", async (_name, hasModes, defaults, chosen, expected) => {
   expect(await restored(hasModes, defaults, chosen)).toEqual(expected);

@@ -96,6 +96,7 @@ export class SettingsRestorer {
   async #apply(instance: AgentInstance, warn: Warn): Promise<boolean> {
     const wanted = this.#resolved();
     const accepted = new Set<Setting>();
+    const confirmed = new Set<Setting>();
     for (const setting of wanted) {
       const { optionId, value } = setting;
       const offered = offeredValues(this.#settings, optionId);
@@ -106,6 +107,7 @@ export class SettingsRestorer {
         const change = optionId === null ? instance.setMode?.(String(value)) : instance.setOption?.(optionId, value);
         await awaitChange(instance, change);
         if (change !== undefined) accepted.add(setting);
+        if (this.#current(optionId)?.value === value) confirmed.add(setting);
       } catch (error) {
         warn("restoring a setting of an agent failed", error);
         if (offered === undefined) continue;
@@ -115,6 +117,8 @@ export class SettingsRestorer {
     }
     const hasOwnModel = wanted.some(({ category, isDefault }) => category === "model" && !isDefault);
     this.#unrestored = wanted.filter((setting) => {
+      // An agent may change an option in response to a later setting, for example the model for its plan mode.
+      if (confirmed.has(setting) && setting.category !== "mode") return false;
       const current = this.#current(setting.optionId);
       if (current !== undefined) return current.value !== setting.value;
       if (setting.category === "mode") return !accepted.has(setting);
