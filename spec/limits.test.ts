@@ -167,6 +167,7 @@ test("of a few fields the size is counted as JSON", () => {
     ["gateway NewDevice/capabilities", 16384],
     ["gateway NewProject/metadata", 16384],
     ["gateway ProjectPatch/metadata", 16384],
+    ...["CreateSession", "NewSession", "NewProject"].map((type) => [`gateway ${type}/settings`, 32768]),
     ["gateway NewRoom/events/0/schema", 16384],
     ["gateway RoomPatch/events/0/schema", 16384],
     ["gateway NewRoomEvent/data", 65536],

@@ -114,10 +114,6 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     ],
   },
   {
-    reason: "Reads the log of one session from a checkpoint when its agent starts again. An index would halve the rate of inserts.",
-    statements: ["server/sessions/agent/read-choices.ts"],
-  },
-  {
     reason: "Ends within the first rows: few turns are open, and the reader of a room stops at the first old event.",
     statements: [
       "server/core/storage/room-database.ts: WHERE log = ? ORDER BY seq DESC",

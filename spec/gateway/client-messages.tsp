@@ -98,7 +98,7 @@ model CreateSession {
    * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
    * agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
    */
-  @maxJsonBytes(16384)
+  @maxJsonBytes(32768)
   settings?: SettingValues;
 
   /** Custom data of the client. The gateway only stores it. */

@@ -63,7 +63,7 @@ model NewProject {
   repository?: RepositoryReference;
 
   /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. */
-  @maxJsonBytes(16384)
+  @maxJsonBytes(32768)
   settings?: SettingValues;
 }
 
@@ -86,7 +86,7 @@ model ProjectPatch {
   repository?: RepositoryReference | null;
 
   /** New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole. */
-  @maxJsonBytes(16384)
+  @maxJsonBytes(32768)
   settings?: SettingValues | null;
 }
 

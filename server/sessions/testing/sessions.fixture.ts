@@ -76,6 +76,7 @@ export default {
       return { path };
     },
     "Sessions.create": () => ({ body: { agentType: "echo" } }),
+    create_session: () => ({ body: { agentType: "echo" } }),
     "Sessions.messages": ended,
     "Sessions.events": ended,
     "Sessions.export": ended,
