@@ -1,5 +1,6 @@
 import type {
   ContextRestored,
+  ContextSize,
   ModelRetry,
   PermissionRequested,
   PlanEntry,
@@ -9,17 +10,38 @@ import type {
   ToolContent,
   TurnUsage,
 } from "#sdk";
-import { type TurnView, titleOf } from "#sdk/view";
+import { type SessionView, type TurnView, titleOf } from "#sdk/view";
 import { type DiffLine, diffLines } from "../shared/line-diff.ts";
 import { fewLines, harmless, oneLine, type Style } from "./style.ts";
 
 const TITLE_LENGTH = 200;
+const SUBAGENT_LENGTH = 30;
 const RESULT_LENGTH = 160;
 const RESULT_LINES = 12;
 const DIFF_LINES = 40;
+const NOTICE_COLORS = { info: "dim", warning: "yellow", error: "red" } as const;
 
-/** Formats an event as complete lines; empty if it is not shown. Pure. @param turn the running turn before the event */
-export function formatEvent(event: SessionItem, turn: TurnView | null, style: Style): string {
+/** Formats an event as complete lines; empty if it is not shown. Pure. @param view the session before the event */
+export function formatEvent(event: SessionItem, view: Pick<SessionView, "activeTurn" | "context">, style: Style): string {
+  const lines = linesOf(event, view, style);
+  const parentId = parentOf(event, view.activeTurn);
+  return parentId === undefined || lines === "" ? lines : lines.replace(/^/gm, () => subagentMargin(parentId, view.activeTurn, style));
+}
+
+/** Returns the prefix of the lines of a sub-agent: the title of the tool call that started it. */
+export function subagentMargin(parentId: string, turn: TurnView | null, style: Style): string {
+  return style("dim", `  [${oneLine(titleIn(turn, parentId) ?? "Sub-agent", SUBAGENT_LENGTH)}] `);
+}
+
+/** Returns the tool call that started the sub-agent whose call an event reports. */
+function parentOf(event: SessionItem, turn: TurnView | null): string | undefined {
+  if (event.type === "tool_call_start") return event.parentToolCallId;
+  if (event.type !== "tool_call" && event.type !== "tool_result" && event.type !== "tool_error") return undefined;
+  const call = turn?.items.findLast((item) => item.type === "tool" && item.id === event.toolCallId);
+  return call?.type === "tool" ? call.parentId : undefined;
+}
+
+function linesOf(event: SessionItem, { activeTurn: turn, context }: Pick<SessionView, "activeTurn" | "context">, style: Style): string {
   const called = (id: string) => oneLine(titleIn(turn, id) ?? id, TITLE_LENGTH);
   switch (event.type) {
     case "tool_call_start":
@@ -70,10 +92,10 @@ export function formatEvent(event: SessionItem, turn: TurnView | null, style: St
       return `${style("yellow", "↪")} ${harmless(event.content)}${style("dim", `  ${harmless(event.userId)}`)}`;
     case "turn_complete": {
       const reason = event.stopReason === "end_turn" ? "" : `${event.stopReason.replaceAll("_", " ")}, `;
-      return [...unfinished(turn, style), style("dim", `— ${reason}${usage(event.usage)}`)].join("\n");
+      return [...unfinished(turn, style), style("dim", `— ${reason}${usage(event.usage, context)}`)].join("\n");
     }
     case "turn_stopped":
-      return [...unfinished(turn, style), `${style("yellow", "Stopped.")} ${style("dim", `— ${usage(event.usage)}`)}`].join("\n");
+      return [...unfinished(turn, style), `${style("yellow", "Stopped.")} ${style("dim", `— ${usage(event.usage, context)}`)}`].join("\n");
     case "turn_error": {
       const advice = event.retryable ? " Running it again may succeed." : "";
       return [...unfinished(turn, style), style("red", `The turn failed: ${harmless(event.message)} (${event.code})${advice}`)].join("\n");
@@ -89,6 +111,10 @@ export function formatEvent(event: SessionItem, turn: TurnView | null, style: St
       );
     case "agent.retrying":
       return retryLine(event, event.ts, style);
+    case "agent.notice": {
+      const title = style(NOTICE_COLORS[event.severity], `! ${harmless(event.title)}`);
+      return [title, ...(event.description === undefined ? [] : fewLines(event.description, RESULT_LINES))].join("\n  ");
+    }
     case "context.restored":
       return contextLine(event, style);
     case "sandbox.provisioning":
@@ -201,9 +227,13 @@ function paintDiff({ kind, text }: DiffLine, style: Style): string {
   }
 }
 
-function usage({ inputTokens, cacheWriteTokens, outputTokens, cost, credits, unchargedCredits }: TurnUsage): string {
+function usage(
+  { inputTokens, cacheWriteTokens, outputTokens, cost, credits, unchargedCredits }: TurnUsage,
+  context: ContextSize | undefined,
+): string {
   const price = credits !== undefined ? `, ${credits} credits` : cost === undefined ? "" : `, ${cost.amount} ${cost.currency}`;
   const uncharged = unchargedCredits === undefined ? "" : `, ${unchargedCredits} credits (not charged)`;
   const written = cacheWriteTokens === undefined ? "" : ` (${cacheWriteTokens} written to the cache)`;
-  return `${inputTokens} tokens in${written}, ${outputTokens} out${price}${uncharged}`;
+  const size = context === undefined ? "" : `; context ${context.used} of ${context.size} tokens`;
+  return `${inputTokens} tokens in${written}, ${outputTokens} out${price}${uncharged}${size}`;
 }

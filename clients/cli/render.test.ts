@@ -364,3 +364,32 @@ test("whatever comes after text, nothing of it stands in the middle of a line", 
     }),
   );
 });
+
+test("the work of a sub-agent is labelled, a notice has its own lines, and a turn ends with the size of the context", () => {
+  const parentToolCallId = "task";
+  const lines = printed([
+    { type: "tool_call_start", toolCallId: "task", toolName: "Agent", title: "Explore" },
+    { type: "tool_call_start", toolCallId: "read", toolName: "Read", parentToolCallId },
+    { type: "tool_result", toolCallId: "read", output: "one" },
+    { type: "subagent.text", parentToolCallId, kind: "message", text: "Found\nit" },
+    { type: "text_delta", text: "Done" },
+    { type: "tool_result", toolCallId: "task", output: null },
+    { type: "agent.notice", severity: "warning", title: "Limit is near", description: "It resets soon." },
+    { type: "usage.updated", ...usage, context: { used: 3, size: 100 } },
+    { type: "turn_complete", finalText: "Done", stopReason: "end_turn", usage },
+  ]).split("\n");
+  expect(lines).toEqual([
+    "● Explore",
+    "  [Explore] ● Read",
+    "  [Explore] ✓ Read",
+    "  [Explore]   one",
+    "  [Explore] Found",
+    "  [Explore] it",
+    "Done",
+    "✓ Explore",
+    "! Limit is near",
+    "  It resets soon.",
+    "— 1 tokens in, 2 out; context 3 of 100 tokens",
+    "",
+  ]);
+});

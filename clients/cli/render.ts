@@ -1,14 +1,14 @@
 import type { SessionItem, TerminalStream } from "#sdk";
 import { advance, EMPTY_VIEW, type SessionView } from "#sdk/view";
 import { accountText } from "../shared/account-text.ts";
-import { formatEvent } from "./format-event.ts";
+import { formatEvent, subagentMargin } from "./format-event.ts";
 import { harmless, type Style } from "./style.ts";
 import { printedPart, unprintedEnd } from "./terminal-output.ts";
 
 /** State of the output that affects how the next event is printed. */
 export interface RenderState {
   /** The stream being printed. Its next piece continues on the same line, anything else starts a new line. */
-  readonly flow: "none" | "text" | "thought" | `terminal ${string}`;
+  readonly flow: "none" | "text" | "thought" | `terminal ${string}` | `subagent ${string}`;
   readonly atLineStart: boolean;
   /** Whether the current thought was already printed as it arrived. */
   readonly thoughtSeen: boolean;
@@ -42,12 +42,18 @@ export function render(before: RenderState, event: SessionItem, { style, isTyped
       return flow(state, "thought", harmless(event.text), (text) => style("dim", text));
     case "thinking.complete":
       return line(state, before.thoughtSeen ? "" : style("dim", harmless(event.text)));
+    case "subagent.text": {
+      const margin = subagentMargin(event.parentToolCallId, before.view.activeTurn, style);
+      return flow(state, `subagent ${event.kind} ${event.parentToolCallId}`, harmless(event.text), (text, atLineStart) =>
+        withMargin(text, atLineStart, margin, (part) => (event.kind === "thought" ? style("dim", part) : part)),
+      );
+    }
     case "terminal.stream":
       return output(state, event, printedPart(event, before.view.activeTurn), style);
     case "terminal.complete": {
       const end = unprintedEnd(event, before.view.activeTurn);
       const printed = end === null ? { text: "", state } : output(state, { ...event, stream: "stdout" }, end, style);
-      const status = line(printed.state, formatEvent(event, before.view.activeTurn, style));
+      const status = line(printed.state, formatEvent(event, before.view, style));
       return { ...status, text: printed.text + status.text };
     }
     case "settings.updated": {
@@ -59,7 +65,7 @@ export function render(before: RenderState, event: SessionItem, { style, isTyped
       if (isTyped(event.clientTurnId)) return { text: "", state };
       return line(state, `${style("bold", `> ${harmless(event.text)}`)}${style("dim", `  ${harmless(event.userId)}`)}`);
     default: {
-      const said = formatEvent(event, before.view.activeTurn, style);
+      const said = formatEvent(event, before.view, style);
       return said === "" ? { text: "", state } : line(state, said);
     }
   }

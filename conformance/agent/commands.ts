@@ -165,6 +165,24 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     await update({ sessionUpdate: "usage_update", used: Number(rest), size: 200_000, cost: { amount: 0.25, currency: "USD" } });
     return undefined;
   },
+  /** Starts a sub-agent that makes a tool call and writes a text: `delegate Found it`. */
+  async delegate({ update }, rest) {
+    const [parentToolUseId, toolCallId] = [nextCall(), nextCall()];
+    const _meta = { claudeCode: { parentToolUseId } };
+    await update({ sessionUpdate: "tool_call", toolCallId: parentToolUseId, title: "Explore", kind: "think", status: "in_progress" });
+    await update({ sessionUpdate: "tool_call", toolCallId, title: "Search", kind: "search", status: "completed", _meta });
+    await update({ sessionUpdate: "agent_message_chunk", content: { type: "text", text: rest }, _meta });
+    await update({ sessionUpdate: "tool_call_update", toolCallId: parentToolUseId, status: "completed" });
+    return undefined;
+  },
+  async warn({ update }, rest) {
+    await update({ sessionUpdate: "notice", severity: "warning", title: rest });
+    return undefined;
+  },
+  async title({ update }, rest) {
+    await update({ sessionUpdate: "session_info_update", title: rest });
+    return undefined;
+  },
   /** Runs a command after a delay in ms, possibly after the prompt has been answered: `later 400 say More`. */
   async later(context, rest) {
     const [ms = "", word = "", more = ""] = rest.split(/ (\S+) ?(.*)/s);

@@ -1,6 +1,7 @@
 import { ACCESS_MUTANTS } from "./access-mutants.ts";
 import { ACP_MUTANTS } from "./acp-mutants.ts";
 import { ACTIVITY_MUTANTS } from "./activity-mutants.ts";
+import { AGENT_REPORT_MUTANTS } from "./agent-report-mutants.ts";
 import { AGENT_START_MUTANTS } from "./agent-start-mutants.ts";
 import { AUTOMATION_MUTANTS } from "./automation-mutants.ts";
 import { BILLING_MUTANTS } from "./billing-mutants.ts";
@@ -36,6 +37,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...OUTLIVING_MUTANTS,
   ...AGENT_START_MUTANTS,
   ...TURN_SNAPSHOT_MUTANTS,
+  ...AGENT_REPORT_MUTANTS,
   ...FILE_VERSION_MUTANTS,
   ...ACTIVITY_MUTANTS,
   ...UPLOAD_MUTANTS,

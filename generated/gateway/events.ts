@@ -3,6 +3,7 @@
 import type {
   Ack,
   ActivitySynced,
+  AgentNotice,
   AgentRetrying,
   AgentStarting,
   AnswerQuestion,
@@ -81,6 +82,7 @@ import type {
   Steer,
   Steered,
   StopTurn,
+  SubagentText,
   SubscribeRoom,
   TerminalComplete,
   TerminalStream,
@@ -203,6 +205,8 @@ export type AnyServerEvent =
   | AgentRetrying
   | AgentStarting
   | ContextRestored
+  | SubagentText
+  | AgentNotice
   | History
   | Events
   | FileList
@@ -263,4 +267,6 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "agent.retrying",
   "agent.starting",
   "context.restored",
+  "subagent.text",
+  "agent.notice",
 ]);

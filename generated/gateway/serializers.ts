@@ -15,6 +15,7 @@ import type {
   AgentCheck,
   AgentCommand,
   AgentModel,
+  AgentNotice,
   AgentPage,
   AgentPricing,
   AgentRetrying,
@@ -53,6 +54,7 @@ import type {
   ConfigWritten,
   Connected,
   ContextRestored,
+  ContextSize,
   Cost,
   Credential,
   CredentialPage,
@@ -238,6 +240,7 @@ import type {
   SpendingLimits,
   StateSnapshot,
   Steered,
+  SubagentText,
   Takeover,
   TakeoverMove,
   TakeoverMovePage,
@@ -385,6 +388,7 @@ export function serializeSessionDeleted(value: Untyped<SessionDeleted>): string 
 export function serializeStateSnapshot(value: Untyped<StateSnapshot>): string {
   let json = "{\"type\":\"state_snapshot\",\"session\":" + serializeSession(value.session) + ",\"epoch\":" + JSON.stringify(value.epoch) + ",\"lastSeq\":" + jsonNumber(value.lastSeq) + ",\"resume\":\"" + value.resume + "\",\"replayFrom\":" + jsonNumber(value.replayFrom) + ",\"activeTurn\":" + (value.activeTurn === null ? "null" : serializeActiveTurn(value.activeTurn)) + ",\"pendingRequests\":" + `[${value.pendingRequests.map(serializePendingRequest).join(",")}]` + ",\"queuedTurns\":" + `[${value.queuedTurns.map(serializeQueuedTurn).join(",")}]` + ",\"settings\":" + serializeAgentSettings(value.settings) + ",\"participants\":" + jsonNumber(value.participants);
   if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
+  if (value.context !== undefined) json += ",\"context\":" + serializeContextSize(value.context);
   return json + "}";
 }
 
@@ -1243,6 +1247,10 @@ export function serializeCost(value: Cost): string {
   return "{\"amount\":" + JSON.stringify(value.amount) + ",\"currency\":" + JSON.stringify(value.currency) + "}";
 }
 
+export function serializeContextSize(value: ContextSize): string {
+  return "{\"used\":" + jsonNumber(value.used) + ",\"size\":" + jsonNumber(value.size) + "}";
+}
+
 export function serializeFileBaseline(value: FileBaseline): string {
   return "{\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + "}";
 }
@@ -1827,6 +1835,7 @@ function logToolCallStart(value: LogBody<ToolCallStart>, head: string): string {
   let json = "{\"type\":\"tool_call_start\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"toolCallId\":" + JSON.stringify(value.toolCallId) + ",\"toolName\":" + JSON.stringify(value.toolName);
   if (value.title !== undefined) json += ",\"title\":" + JSON.stringify(value.title);
   if (value.kind !== undefined) json += ",\"kind\":\"" + value.kind + "\"";
+  if (value.parentToolCallId !== undefined) json += ",\"parentToolCallId\":" + JSON.stringify(value.parentToolCallId);
   return json + "}";
 }
 
@@ -1953,6 +1962,7 @@ function logUsageUpdated(value: LogBody<UsageUpdated>, head: string): string {
   if (value.cacheWriteTokens !== undefined) json += ",\"cacheWriteTokens\":" + jsonNumber(value.cacheWriteTokens);
   if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeModelUsage).join(",")}]`;
   if (value.cost !== undefined) json += ",\"cost\":" + serializeCost(value.cost);
+  if (value.context !== undefined) json += ",\"context\":" + serializeContextSize(value.context);
   if (value.creditsReserved !== undefined) json += ",\"creditsReserved\":" + JSON.stringify(value.creditsReserved);
   if (value.creditsSpent !== undefined) json += ",\"creditsSpent\":" + JSON.stringify(value.creditsSpent);
   if (value.unchargedCredits !== undefined) json += ",\"unchargedCredits\":" + JSON.stringify(value.unchargedCredits);
@@ -1993,6 +2003,16 @@ function logContextRestored(value: LogBody<ContextRestored>, head: string): stri
   let json = "{\"type\":\"context.restored\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"how\":\"" + value.how + "\",\"messages\":" + jsonNumber(value.messages);
   if (value.leftOut !== undefined) json += ",\"leftOut\":" + jsonNumber(value.leftOut);
   if (value.reason !== undefined) json += ",\"reason\":" + JSON.stringify(value.reason);
+  return json + "}";
+}
+
+function logSubagentText(value: LogBody<SubagentText>, head: string): string {
+  return "{\"type\":\"subagent.text\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"parentToolCallId\":" + JSON.stringify(value.parentToolCallId) + ",\"kind\":\"" + value.kind + "\",\"text\":" + JSON.stringify(value.text) + "}";
+}
+
+function logAgentNotice(value: LogBody<AgentNotice>, head: string): string {
+  let json = "{\"type\":\"agent.notice\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"severity\":\"" + value.severity + "\",\"title\":" + JSON.stringify(value.title);
+  if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
   return json + "}";
 }
 
@@ -2080,6 +2100,10 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logAgentStarting(event, head);
     case "context.restored":
       return logContextRestored(event, head);
+    case "subagent.text":
+      return logSubagentText(event, head);
+    case "agent.notice":
+      return logAgentNotice(event, head);
   }
 }
 

@@ -131,7 +131,7 @@ export interface AcpNewSessionMeta {
  * Events that the gateway reports to editors as text, because the Agent Client Protocol has no update for them. They are
  * described with the events of `/ws`.
  */
-export type AcpNotice = string | "agent.starting" | "agent.retrying" | "context.restored" | "files_skipped";
+export type AcpNotice = string | "agent.starting" | "agent.retrying" | "agent.notice" | "context.restored" | "files_skipped";
 
 /** Additional parameters of `session/prompt`, sent as its `_meta`. */
 export interface AcpPromptMeta {
@@ -212,6 +212,11 @@ export interface AcpUpdateMeta {
    * `session/load` does not replay such updates.
    */
   notice?: AcpNotice;
+  /**
+   * Tool call that started the sub-agent from which the update comes. Only in the `tool_call` of a sub-agent, and in an
+   * `agent_thought_chunk` with its text or reasoning.
+   */
+  parentToolCallId?: string;
 }
 
 /** Hours of the day in which runs may start. */
@@ -334,6 +339,25 @@ export interface AgentModel {
   title: string;
   /** Price of the model's tokens. Absent if the agent's turns are free. */
   pricing?: TokenPricing;
+}
+
+/**
+ * The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
+ * A notice from outside of a turn is sent in the next turn.
+ */
+export interface AgentNotice {
+  type: "agent.notice";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  turnId: TurnId;
+  /** Importance of the notice. An `error` does not end the turn. */
+  severity: "info" | "warning" | "error";
+  /** Summary in plain text. */
+  title: string;
+  /** Details or advice in plain text. */
+  description?: string;
 }
 
 /** A page of the agent catalogue, sorted by agent type. */
@@ -1433,6 +1457,14 @@ export interface ContextRestored {
   reason?: ErrorMessage;
 }
 
+/** Size of the conversation that an agent's model reads, in tokens. */
+export interface ContextSize {
+  /** Tokens in the context after the latest request to the model. Decreases when the agent compacts the conversation. */
+  used: Count;
+  /** Tokens that the context can hold. */
+  size: number;
+}
+
 /** A cost in a currency. */
 export interface Cost {
   /** Amount of money or credits. */
@@ -1645,7 +1677,7 @@ export interface DiscardHostedAgent {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | ContextRestored | FileRestored | SessionRewound;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | FileRestored | SessionRewound;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -5807,6 +5839,11 @@ export interface StateSnapshot {
   queuedTurns: QueuedTurn[];
   /** Latest settings of the agent, also while it is not running. `settings.updated` and `commands.updated` report changes. */
   settings: AgentSettings;
+  /**
+   * Latest size of the agent's context, also while it is not running. `usage.updated` reports changes. Absent if the agent has reported
+   * none, or turns were rewound since.
+   */
+  context?: ContextSize;
   /** Number of clients that have joined the session, including this one. */
   participants: Count;
 }
@@ -5871,6 +5908,22 @@ export interface StopTurn {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+}
+
+/** A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it. */
+export interface SubagentText {
+  type: "subagent.text";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  turnId: TurnId;
+  /** Tool call that started the sub-agent, as in `tool_call_start`. */
+  parentToolCallId: ToolCallId;
+  /** `message` for text that the sub-agent writes, `thought` for its reasoning. */
+  kind: "message" | "thought";
+  /** Text to append to the sub-agent's message or reasoning. */
+  text: string;
 }
 
 /** Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room. */
@@ -6184,6 +6237,11 @@ export interface ToolCallStart {
   /** Human-readable title of the tool call. */
   title?: string;
   kind?: ToolKind;
+  /**
+   * Tool call that started the sub-agent which makes this call. Absent for calls of the agent itself. If the sub-agent works in the
+   * background, that tool call may have ended, also in an earlier turn.
+   */
+  parentToolCallId?: ToolCallId;
 }
 
 /**
@@ -6640,6 +6698,8 @@ export interface UsageUpdated {
   models?: ModelUsage[];
   /** Cost so far. Absent if the agent reports none. */
   cost?: Cost;
+  /** Current size of the agent's context. Absent if the agent does not report it. */
+  context?: ContextSize;
   /** Credits reserved for the turn. Absent if the turn is not charged. */
   creditsReserved?: Decimal;
   /** Credits spent so far. Absent if the turn is not charged. */

@@ -110,7 +110,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/history/history.ts: json ->> '$.turnId' = ?",
       "server/sessions/restoring/rewind-queries.ts: json ->> '$.turnId' = ?",
       "server/sessions/restoring/rewind-queries.ts: AS code FROM events",
-      "server/sessions/session-builder.ts: WHERE type = ? ORDER BY seq DESC LIMIT 1",
+      "server/sessions/session-builder.ts: WHERE type IN (?, ?) ORDER BY seq DESC LIMIT 1",
     ],
   },
   {

@@ -34,7 +34,13 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     check: "counts the tokens of every request",
     agents: ["opencode"],
     failure: /counts 1000 of 3000/,
-    cause: "OpenCode reports only the tokens of a turn's last request.",
+    cause: "OpenCode reports only the tokens of a turn's last request, once at its end. The cost that it reports covers all requests.",
+  },
+  {
+    check: "shows which sub-agent made a call",
+    agents: ["gemini", "opencode"],
+    failure: /no call of the sub-agent/,
+    cause: "The agent reports only the call that starts a sub-agent, and its result.",
   },
   {
     check: "deleting a session deletes the agent's transcript",

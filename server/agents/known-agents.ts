@@ -6,6 +6,8 @@ export interface KnownAgent {
   readonly programs: readonly string[];
   /** Folder of the workspace in which it finds skills by itself. */
   readonly skillsFolder: string;
+  /** Client capabilities outside of the stable protocol without which it omits the work of its sub-agents. */
+  readonly capabilities?: Readonly<Record<string, unknown>>;
   /** Prefix of the message with which it reports a new mode, in place of `current_mode_update`. The ID of the mode follows. */
   readonly modeMessagePrefix?: string;
   /** Whether it treats every error of `fs/read_text_file` as a failure. It can then create a file only if that reads as empty before. */
@@ -60,6 +62,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["claude", "claude-code", "claude-code-acp", "claude-agent-acp"],
     skillsFolder: ".claude/skills",
+    capabilities: { _meta: { "subagent-transcript": true } },
     commandVariable: "CLAUDE_CODE_CHILD_SESSION",
     sessionMeta: {
       claudeCode: {
@@ -77,6 +80,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["codex", "codex-acp"],
     skillsFolder: ".agents/skills",
+    capabilities: { subagents: {} },
     commandVariable: "CODEX_THREAD_ID",
     signIn: { methods: ["chat-gpt-device-code"] },
     failureNotification: { params: { update: { _meta: { codex: { threadStatus: { type: "systemError" } } } } } },

@@ -148,7 +148,7 @@ export class TurnCharges {
     switch (event.type) {
       case "usage.updated": {
         if (!account) return event;
-        const { type, turnId, ...usage } = event;
+        const { type, turnId, context, ...usage } = event;
         this.#use(account, usage);
         if (!account.isCharged) return { ...event, unchargedCredits: fromMicros(account.spent) };
         return { ...event, creditsReserved: fromMicros(account.reserved), creditsSpent: fromMicros(account.spent) };

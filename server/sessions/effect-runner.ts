@@ -6,6 +6,7 @@ import type { SessionDriver } from "./agent/session-driver.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionLoop } from "./session-loop.ts";
+import type { SessionNaming } from "./session-naming.ts";
 import { isUrgent } from "./state/session-machine.ts";
 import { type Effect, SYSTEM_USER } from "./state/session-state.ts";
 
@@ -15,6 +16,7 @@ export interface EffectRunnerOptions {
   readonly driver: SessionDriver;
   readonly charges: TurnCharges;
   readonly hosts: TurnHosts;
+  readonly naming: SessionNaming;
   readonly logger: Logger;
 }
 
@@ -25,6 +27,7 @@ export class EffectRunner {
   readonly #driver: SessionDriver;
   readonly #charges: TurnCharges;
   readonly #hosts: TurnHosts;
+  readonly #naming: SessionNaming;
   readonly #logger: Logger;
   #effects: Promise<void> = Promise.resolve();
 
@@ -34,6 +37,7 @@ export class EffectRunner {
     this.#driver = options.driver;
     this.#charges = options.charges;
     this.#hosts = options.hosts;
+    this.#naming = options.naming;
     this.#logger = options.logger;
   }
 
@@ -96,6 +100,9 @@ export class EffectRunner {
       case "activate":
         // The start may have been abandoned while its event was being committed.
         if (this.#loop.state.status === "activating" && this.#loop.state.activations === effect.activation) void this.#driver.activate();
+        break;
+      case "name":
+        this.#naming.offer(effect.title);
         break;
       case "prompt":
         if (this.#charges.has(effect.turn.turnId)) this.#prompt(effect.turn);

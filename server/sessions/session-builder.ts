@@ -102,8 +102,8 @@ export class SessionBuilder {
   async #lastEvent(sessionId: string, type: SettingsEventType): Promise<DurableEvent | undefined> {
     const [row] = await this.#options.storage.query<{ json: string }>(
       { kind: "session", sessionId },
-      "SELECT json FROM events WHERE type = ? ORDER BY seq DESC LIMIT 1",
-      [type],
+      "SELECT json FROM events WHERE type IN (?, ?) ORDER BY seq DESC LIMIT 1",
+      [type, type === "usage.updated" ? "session_rewound" : type],
     );
     return row === undefined ? undefined : (JSON.parse(row.json) as DurableEvent);
   }

@@ -150,6 +150,7 @@ export class SessionRuntime {
       driver: this.#driver,
       charges: this.#charges,
       hosts: this.#hosts,
+      naming: this.naming,
       logger: options.logger,
     });
   }
@@ -291,7 +292,10 @@ export class SessionRuntime {
 
   /** Appends events that are not part of a turn. */
   append(events: readonly DurableEventBody[]): void {
-    for (const event of events) this.#projection.apply(event, this.log.append(event));
+    for (const event of events) {
+      this.#projection.apply(event, this.log.append(event));
+      this.lastSettings.apply(event);
+    }
   }
 
   /**
@@ -352,6 +356,7 @@ export class SessionRuntime {
    */
   snapshot(): Omit<StateSnapshot, "type" | "ref" | "resume" | "replayFrom" | "participants"> {
     const { active } = this.#loop.state;
+    const { context } = this.lastSettings;
     return {
       session: toSession(this.record),
       epoch: this.record.epoch,
@@ -360,6 +365,7 @@ export class SessionRuntime {
       pendingRequests: this.#projection.pendingRequests,
       queuedTurns: this.queue.turns,
       settings: this.lastSettings.current,
+      ...(context === undefined ? {} : { context }),
     };
   }
 

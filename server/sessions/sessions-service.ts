@@ -149,7 +149,15 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const name = session.naming.nameFrom(prompt);
     if (name === null) return;
     const answer = session.nextAnswer();
+    session.naming.onTitle((title) => void this.#takeTitle(title, session, tenantId));
     if (await this.#setName(name, session, tenantId)) void this.#improveName(prompt, answer, session, tenantId);
+  }
+
+  /** Replaces an automatic name by the title that the agent has reported. Never rejects. */
+  async #takeTitle(name: string, session: SessionRuntime, tenantId: string): Promise<void> {
+    session.runningRequests++;
+    const isChanged = await this.#setName(name, session, tenantId).finally(() => session.runningRequests--);
+    if (isChanged) this.#options.activity.changed(tenantId, session);
   }
 
   /** Replaces the name from the first prompt by that of a model, if there is one and no user has named the session meanwhile. */
@@ -174,14 +182,17 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   async #setName(name: string, session: SessionRuntime, tenantId: string): Promise<boolean> {
     const { record } = session;
     const { storage, broadcaster, logger } = this.#options;
-    const naming = replaceName(record, name);
     try {
-      await this.#changes.run(record.id, async () => {
+      const isChanged = await this.#changes.run(record.id, async () => {
+        if (!session.naming.isAutomatic || name === record.name) return false;
+        const naming = replaceName(record, name);
         await storage.transact({ kind: "registry", tenantId }, [naming, changeEntry(BY_GATEWAY, record, { ...record, name })]);
         record.name = name;
+        return true;
       });
+      if (!isChanged) return false;
     } catch (error) {
-      // A user has named the session in the meantime.
+      // The session was deleted or renamed in the meantime.
       if (!isConditionFailure(error)) logger.warn({ tenantId, sessionId: record.id, error }, "naming a session failed");
       return false;
     }

@@ -85,6 +85,12 @@ model AcpUpdateMeta {
    * `session/load` does not replay such updates.
    */
   notice?: AcpNotice;
+
+  /**
+   * Tool call that started the sub-agent from which the update comes. Only in the `tool_call` of a sub-agent, and in an
+   * `agent_thought_chunk` with its text or reasoning.
+   */
+  parentToolCallId?: string;
 }
 
 /**
@@ -95,6 +101,7 @@ union AcpNotice {
   string,
   agentStarting: "agent.starting",
   agentRetrying: "agent.retrying",
+  agentNotice: "agent.notice",
   contextRestored: "context.restored",
   filesSkipped: "files_skipped",
 }

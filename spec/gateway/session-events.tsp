@@ -135,6 +135,12 @@ model StateSnapshot {
   /** Latest settings of the agent, also while it is not running. `settings.updated` and `commands.updated` report changes. */
   settings: AgentSettings;
 
+  /**
+   * Latest size of the agent's context, also while it is not running. `usage.updated` reports changes. Absent if the agent has reported
+   * none, or turns were rewound since.
+   */
+  context?: ContextSize;
+
   /** Number of clients that have joined the session, including this one. */
   participants: Count;
 }

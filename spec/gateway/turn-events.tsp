@@ -180,6 +180,12 @@ model ToolCallStart {
   title?: string;
 
   kind?: ToolKind;
+
+  /**
+   * Tool call that started the sub-agent which makes this call. Absent for calls of the agent itself. If the sub-agent works in the
+   * background, that tool call may have ended, also in an earlier turn.
+   */
+  parentToolCallId?: ToolCallId;
 }
 
 /** A chunk of a tool call's input, sent while the agent writes it. */
@@ -538,6 +544,9 @@ model UsageUpdated {
   /** Cost so far. Absent if the agent reports none. */
   cost?: Cost;
 
+  /** Current size of the agent's context. Absent if the agent does not report it. */
+  context?: ContextSize;
+
   /** Credits reserved for the turn. Absent if the turn is not charged. */
   creditsReserved?: Decimal;
 
@@ -621,6 +630,8 @@ union DurableEvent {
   AgentRetrying,
   QueueUpdated,
   FilesSkipped,
+  SubagentText,
+  AgentNotice,
   ContextRestored,
   FileRestored,
   SessionRewound,

@@ -59,7 +59,7 @@ export class ScriptedTurn {
     this.#turn = turn;
     if (this.#exit !== null) void this.#cancel(turn, this.#exit);
     for await (const event of turn) {
-      const before = this.#view.activeTurn;
+      const before = this.#view;
       this.#view = advance(this.#view, [event]);
       if (event.type === "text_delta") {
         this.#write(event.text);
@@ -74,7 +74,7 @@ export class ScriptedTurn {
     }
     const end = await turn.ended;
     this.#endLine();
-    if (this.#options.isJson) printJson(resultOf(this.#session.id, this.#view.turns[0], end));
+    if (this.#options.isJson) printJson({ ...resultOf(this.#session.id, this.#view.turns[0], end), context: this.#view.context });
     else if (end.type === "turn_error" && !process.stderr.isTTY) process.stderr.write(`${harmless(end.message)} (${end.code})\n`);
     this.#exit?.();
     return exitCodeOf(end);

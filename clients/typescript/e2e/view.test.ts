@@ -35,6 +35,8 @@ function line(item: TurnItem): string {
       return `text: ${item.text}`;
     case "thought":
       return `thought: ${item.text}`;
+    case "subagent":
+      return `subagent: ${item.text}`;
     case "tool":
       return [item.status, item.kind, titleOf(item), ...item.terminals.map(({ text, exitCode }) => `${text.trim()} (${exitCode})`)].join(
         ", ",

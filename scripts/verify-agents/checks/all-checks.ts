@@ -2,6 +2,7 @@ import { ABILITY_CHECKS } from "./abilities.ts";
 import type { Checks } from "./check.ts";
 import { HISTORY_CHECKS } from "./history.ts";
 import { INTERRUPTION_CHECKS } from "./interruptions.ts";
+import { REPORT_CHECKS } from "./reports.ts";
 import { SETTINGS_CHECKS } from "./settings.ts";
 import { SIGN_IN_CHECKS } from "./sign-in.ts";
 import { TURN_CHECKS } from "./turns.ts";
@@ -9,6 +10,7 @@ import { TURN_CHECKS } from "./turns.ts";
 /** The checks of a complete run. */
 export const ALL_CHECKS: Checks = {
   ...TURN_CHECKS,
+  ...REPORT_CHECKS,
   ...SETTINGS_CHECKS,
   ...INTERRUPTION_CHECKS,
   ...HISTORY_CHECKS,

@@ -36,7 +36,7 @@ export const openAiResponses: ModelApi = {
     return {
       model,
       tools: flatten([...tools, ...input.flatMap((item) => item.tools)]),
-      userTexts: input.flatMap(({ role, content }) => (role === "user" ? content : [])),
+      userTexts: input.flatMap(({ type, role, content }) => (role === "user" || type === "agent_message" ? content : [])),
       isStream: stream,
       wantsJson: text?.format?.type === "json_schema",
     };

@@ -24,7 +24,11 @@ export const DEVICE_CODE = "ABCD-1234";
 const DEVICE_SIGN_IN = { device_auth_id: "device", user_code: DEVICE_CODE, interval: "1" };
 
 /** The model's answer to one request. */
-export type Step = Action | { readonly say: string; readonly think?: string };
+export type Step =
+  | Action
+  /** Starts a sub-agent whose model follows these steps. */
+  | { readonly subagent: readonly Step[] }
+  | { readonly say: string; readonly think?: string };
 
 /** A request that continued the conversation. */
 export interface ModelRequest {
@@ -104,6 +108,7 @@ export class ScriptedModel {
         .map(([, number]) => Number(number)),
     );
     const step = this.#scripts[latest]?.shift() ?? { say: "Done." };
+    if ("subagent" in step) return { usage: USAGE, call: toolCallFor({ delegate: `Explore ${this.script(step.subagent)}` }, tools) };
     return "say" in step ? { usage: USAGE, thought: step.think, text: step.say } : { usage: USAGE, call: toolCallFor(step, tools) };
   }
 }

@@ -4,6 +4,8 @@ import type { Tool, ToolCall } from "./model-api.ts";
 export type Action =
   /** Codex runs commands in its sandbox without permission; with `leavesSandbox` it has to ask. */
   | { readonly run: string; readonly leavesSandbox?: boolean; readonly inBackground?: boolean }
+  /** Starts a sub-agent with this prompt. */
+  | { readonly delegate: string }
   | { readonly read: string }
   | { readonly write: string; readonly text: string }
   | { readonly edit: string; readonly from: string; readonly to: string };
@@ -40,6 +42,16 @@ function inputsByTool(action: Action): Record<string, ToolCall["input"]> {
       };
     }
     return { Bash: input, bash: input, run_shell_command: input, exec_command: { cmd: action.run, yield_time_ms: 30_000, ...escalation } };
+  }
+  if ("delegate" in action) {
+    const { delegate: prompt } = action;
+    const input = { description: "Explore", prompt };
+    return {
+      Agent: { ...input, subagent_type: "general-purpose" },
+      task: { ...input, subagent_type: "general" },
+      invoke_agent: { agent_name: "codebase_investigator", prompt },
+      spawn_agent: { task_name: "explore", message: prompt },
+    };
   }
   if ("read" in action) {
     const { read: path } = action;

@@ -37,8 +37,8 @@ test("plans and usage are told as they come", async () => {
   const usage = { used: 500, cost: 0.25, prompt: { totalTokens: 12, inputTokens: 10, outputTokens: 2 } };
   const cost = { amount: "0.25", currency: "USD" };
   expect((await play(agent, `usage ${JSON.stringify(usage)}`)).recorded).toEqual([
-    { type: "usage.updated", inputTokens: 500, outputTokens: 0, cost },
-    { type: "usage.updated", inputTokens: 10, outputTokens: 2, cost },
+    { type: "usage.updated", inputTokens: 500, outputTokens: 0, cost, context: { used: 500, size: 200_000 } },
+    { type: "usage.updated", inputTokens: 10, outputTokens: 2, cost, context: { used: 500, size: 200_000 } },
   ]);
   const second = await play(agent, `usage ${JSON.stringify({ used: 700, cost: 0.75 })}`);
   expect(second.of("usage.updated")).toMatchObject([{ inputTokens: 700, cost: { amount: "0.5" } }]);

@@ -41,8 +41,10 @@ import { promptContent } from "./prompt-content.ts";
 import { PromptFailure } from "./prompt-failure.ts";
 import { LINE_UNITS, readStderr } from "./read-stderr.ts";
 import { deleteSessions } from "./session-delete.ts";
+import { SessionReports } from "./session-reports.ts";
 import { isSlowRequest } from "./slow-requests.ts";
 import { StartProgress } from "./start-progress.ts";
+import { SubagentSessions } from "./subagent-sessions.ts";
 import { TerminalOwners } from "./terminal-owners.ts";
 import { TerminalRequests } from "./terminal-requests.ts";
 import type { UnfinishedCalls } from "./tool-calls.ts";
@@ -53,8 +55,6 @@ import { UsageMeter } from "./usage-meter.ts";
 const CANCEL_MS = 1_000;
 const EXIT_MS = 2_000;
 const TERM_MS = 2_000;
-/** Maximum time to read remaining output after the agent has exited, in ms. */
-const DRAIN_MS = 2_000;
 /** Maximum time to read remaining standard error, in ms. Processes left behind by the agent may keep it open. */
 const STDERR_MS = 1_000;
 /** Maximum time to wait at the end of a turn until its client has released the agent's terminals, in ms. */
@@ -79,6 +79,7 @@ export interface AcpInstanceOptions {
 export class AcpInstance implements AgentInstance, RequestContext {
   readonly root: string;
   readonly terminals: TerminalRequests;
+  readonly subagents = new SubagentSessions();
   readonly exited: Promise<TurnFailure | null>;
   readonly #context: AgentContext;
   /** The configured program. */
@@ -94,6 +95,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly #unfinished: UnfinishedCalls = new Map();
   readonly #earlierTerminals = new Set<string>();
   readonly #setup: AgentSetup;
+  readonly #reports: SessionReports;
   readonly #stream: AgentStream;
   readonly #connection: ClientConnection;
   readonly #authentication: Authentication;
@@ -127,6 +129,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#lastOutput = new LastOutput(clean);
     this.#log = new AgentLog(context.warn, clean);
     this.#setup = new AgentSetup(context, knownAgentOf(entry));
+    this.#reports = new SessionReports(context.titleChanged, clean);
     const failure = new PromptFailure({ known: () => this.known, cancel: () => this.#prompts.cancel(), clean });
     this.#stream = new AgentStream({
       stdin: group.stdin,
@@ -287,6 +290,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#turn = turn;
     this.#terminals.output = terminals;
     this.#pending.passTo(turn);
+    if (input === null) this.#reports.passTo(output);
     const outcome = this.#runner.run(turn, input === null ? null : () => this.#blocksOf(turn, input)).finally(async () => {
       const { isUsed } = hosted;
       this.#writer?.setCost(this.#usage.cost.state);
@@ -345,16 +349,24 @@ export class AcpInstance implements AgentInstance, RequestContext {
     if (this.#session?.canFork) await this.#writer?.written;
     const blocks = await promptContent(input, this.#session?.promptCapabilities ?? {}, this.root, turn.output);
     if (turn.isCancelled || this.#restorer === null) return blocks;
-    return this.#restorer.complete(blocks, (event) => turn.output.emit(event));
+    const completed = await this.#restorer.complete(blocks, (event) => turn.output.emit(event));
+    // After `context.restored`, which must be the agent's first event.
+    this.#reports.passTo(turn.output);
+    return completed;
   }
 
   #update(params: unknown): void {
     if (!isRecord(params)) return;
     const { sessionId, update } = params;
+    if (this.sessionId !== null && sessionId !== this.sessionId && !this.subagents.has(sessionId)) return;
+    for (const converted of this.subagents.convert(sessionId, update)) this.#handle(converted);
+  }
+
+  #handle(update: unknown): void {
     // While the session is being opened, the agent may replay updates of its former process.
     const isOpening = this.sessionId === null;
-    if (!isOpening && sessionId !== this.sessionId) return;
     if (this.#setup.update(update)) return;
+    this.#reports.update(update, this.#turn?.output);
     if (isOpening) {
       this.#usage.replay(update);
       return;
@@ -407,7 +419,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
     // An agent that has closed its output cannot communicate any more. Kill it if it does not exit.
     const exitStatus = await Promise.race([this.#group.ended, delay(EXIT_MS, null, { ref: false })]);
     if (exitStatus === null) await this.#group.kill();
-    await Promise.race([this.#stream.finished, delay(this.#isShuttingDown ? 0 : DRAIN_MS, null, { ref: false })]);
+    if (this.#isShuttingDown) await Promise.race([this.#stream.finished, delay(0, null, { ref: false })]);
+    else await this.#stream.backpressure.drain(this.#stream.finished);
     // If the prompt was already answered, the turn completes normally.
     this.#turn?.agentEnded();
     this.#pending.passTo(null);

@@ -2,6 +2,7 @@ import type { Readable, Writable } from "node:stream";
 import { type AnyMessage, methods, type Stream } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
+import { Backpressure } from "../process/backpressure.ts";
 import { OutputThrottle } from "../process/output-throttle.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import type { AgentLog } from "./agent-log.ts";
@@ -66,6 +67,7 @@ export class AgentStream {
   readonly stream: Stream;
   /** Resolves when the agent's output has ended: with an error if the agent has violated the protocol, else with null. */
   readonly finished: Promise<AgentError | null>;
+  readonly backpressure = new Backpressure();
   readonly #options: AgentStreamOptions;
   readonly #incoming = Promise.withResolvers<ReadableStreamDefaultController<AnyMessage>>();
   /** Open requests of the agent, with a callback for when they are answered. */
@@ -93,9 +95,9 @@ export class AgentStream {
           const answered = this.#take(line, incoming);
           if (answered !== undefined) await answered;
         }
-        await throttle.read((chunk as Buffer).length);
-        await this.#unread();
-        await ready();
+        const { length } = chunk as Buffer;
+        const allowed = throttle.read(length).then(() => this.#unread());
+        await this.backpressure.pause(length, allowed.then(ready));
       }
       await this.#take(lines.rest(), incoming);
       return null;

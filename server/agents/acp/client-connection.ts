@@ -13,6 +13,7 @@ import type { TurnHost } from "../runtime/turn-host.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import { emptyIfMissing, readHostedFile, writeHostedFile } from "./file-requests.ts";
 import { handleRequest } from "./handle-request.ts";
+import type { SubagentSessions } from "./subagent-sessions.ts";
 import { type TerminalHandler, unknownTerminal } from "./terminal-handler.ts";
 import type { TerminalRequests } from "./terminal-requests.ts";
 import { elicit, requestPermission } from "./user-requests.ts";
@@ -23,6 +24,7 @@ export interface RequestContext {
   readonly root: string;
   /** ID of the agent's session; null while it is being opened. */
   readonly sessionId: string | null;
+  readonly subagents: Pick<SubagentSessions, "has">;
   /** The running turn. */
   readonly turn: AcpTurn | null;
   readonly terminals: TerminalRequests;
@@ -37,7 +39,8 @@ export interface RequestContext {
 export function connectTo(stream: Stream, context: RequestContext): ClientConnection {
   const { fs, terminal, session, elicitation } = methods.client;
   const checked = <T extends { sessionId: string }>(params: T): T => {
-    if (context.sessionId !== null && params.sessionId !== context.sessionId) throw RequestError.sessionNotFound(params.sessionId);
+    const isKnown = context.sessionId === null || params.sessionId === context.sessionId || context.subagents.has(params.sessionId);
+    if (!isKnown) throw RequestError.sessionNotFound(params.sessionId);
     return params;
   };
   return client({ name: "diminuendo" })

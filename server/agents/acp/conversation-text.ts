@@ -1,6 +1,7 @@
 import { StringDecoder } from "node:string_decoder";
-import type { HistoryMessage, HistoryToolCall, Media } from "../../../generated/gateway/types.ts";
+import type { HistoryToolCall, Media } from "../../../generated/gateway/types.ts";
 import { truncate } from "../../core/security/error-message.ts";
+import type { EarlierMessage } from "../runtime/agent-runtime.ts";
 
 /** Maximum number of tool calls listed for a message. Earlier ones are omitted. */
 const TOOL_CALLS = 20;
@@ -27,19 +28,20 @@ export interface ConversationText {
  * @param total number of messages in the conversation
  * @param maxBytes maximum size of the messages; only the newest one is shortened if it does not fit
  */
-export function formatConversation(newest: readonly HistoryMessage[], total: number, maxBytes: number): ConversationText {
+export function formatConversation(newest: readonly EarlierMessage[], total: number, maxBytes: number): ConversationText {
   const tag = freeTag(newest);
   const included: string[] = [];
   let room = maxBytes;
   for (const message of newest) {
-    const text = written(message, tag);
+    const whole = written(message, tag);
+    const text = Buffer.byteLength(whole) <= room ? whole : written({ ...message, outputs: [] }, tag);
     const size = Buffer.byteLength(text);
     if (size <= room) {
       included.push(text);
       room -= size;
     } else if (included.length === 0) {
       // Reserve half of the space for earlier messages, which provide the context.
-      included.push(written({ ...message, text: shortened(message.text, maxBytes / 2) }, tag));
+      included.push(written({ ...message, outputs: [], text: shortened(message.text, maxBytes / 2) }, tag));
       room = maxBytes / 2;
     } else {
       break;
@@ -52,19 +54,23 @@ export function formatConversation(newest: readonly HistoryMessage[], total: num
 }
 
 /** Returns a prefix for tag names that does not occur in the messages, so that no message can close a tag. */
-function freeTag(messages: readonly HistoryMessage[]): string {
+function freeTag(messages: readonly EarlierMessage[]): string {
   const taken = new Set(Array.from(JSON.stringify(messages).matchAll(/history-(\d+)/g), ([, number]) => Number(number)));
   let number = 1;
   while (taken.has(number)) number++;
   return `history-${number}`;
 }
 
-function written({ role, text, attachments = [], toolCalls = [], stopReason }: HistoryMessage, tag: string): string {
+function written({ role, text, attachments = [], toolCalls = [], outputs = [], stopReason }: EarlierMessage, tag: string): string {
   const files = attachments.length === 0 ? [] : [`(Attached: ${attachments.map(fileName).join("; ")})`];
   const tools = toolCalls.length === 0 ? [] : [`(Tools used: ${toolCalls.slice(-TOOL_CALLS).map(toolName).join("; ")})`];
+  const results = outputs.flatMap((output) => {
+    const call = toolCalls.find(({ toolCallId }) => toolCallId === output.toolCallId);
+    return call === undefined ? [] : [`<${tag}-output>`, `(End of the output of: ${toolName(call)})`, output.text, `</${tag}-output>`];
+  });
   const end = stopReason === "stopped" ? ["(Stopped by a person.)"] : stopReason === "error" ? ["(Ended by an error.)"] : [];
   const name = `${tag}-${role === "user" ? "user" : "you"}`;
-  return [`<${name}>`, ...(text === "" ? [] : [text]), ...files, ...tools, ...end, `</${name}>`].join("\n");
+  return [`<${name}>`, ...(text === "" ? [] : [text]), ...files, ...tools, ...results, ...end, `</${name}>`].join("\n");
 }
 
 function fileName({ name, mimeType }: Media): string {

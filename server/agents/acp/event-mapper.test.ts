@@ -232,9 +232,20 @@ test("usage is told as the meter counts it", () => {
   mapper.promptUsage({ usage: { inputTokens: 7, outputTokens: 3 } });
   mapper.promptUsage({});
   expect(output.recorded).toEqual([
-    { type: "usage.updated", inputTokens: 10, outputTokens: 0, cost: { amount: "0.5", currency: "USD" } },
-    { type: "usage.updated", inputTokens: 7, outputTokens: 3, cost: { amount: "0.5", currency: "USD" } },
+    { type: "usage.updated", inputTokens: 10, outputTokens: 0, cost: { amount: "0.5", currency: "USD" }, context: { used: 10, size: 100 } },
+    { type: "usage.updated", inputTokens: 7, outputTokens: 3, cost: { amount: "0.5", currency: "USD" }, context: { used: 10, size: 100 } },
   ]);
+});
+
+test("the progress of an MCP tool is its output until it has a result", () => {
+  const progress = (data: string) => change({ _meta: { mcp_output_delta: { data } } });
+  const events = map(
+    call({ status: "in_progress" }),
+    progress("one"),
+    progress("two"),
+    change({ status: "completed", rawOutput: { n: 2 } }),
+  );
+  expect(events.slice(2)).toMatchObject([{ output: "one" }, { output: "one\ntwo" }, { type: "tool_result", output: { n: 2 } }]);
 });
 
 test("the tool call of a permission request is reported, and described with all that is known of it", () => {
@@ -280,6 +291,8 @@ const anyUpdate = fc.oneof(
     content: maybe(block),
     entries: maybe(fc.array(fc.record({ content: maybe(fc.string()), priority: maybe(fc.constant("high")), status: anyJson }))),
     used: maybe(fc.nat()),
+    size: maybe(fc.nat()),
+    _meta: maybe(fc.record({ claudeCode: fc.record({ parentToolUseId: maybe(fc.string()) }) })),
     cost: maybe(fc.record({ amount: maybe(fc.double()), currency: maybe(fc.string()) })),
   }),
   anyJson,

@@ -6,7 +6,7 @@ import { textOfBlock } from "./content-blocks.ts";
 import { type Fields, objectsOf, textField } from "./json-fields.ts";
 import { mediaOf } from "./media.ts";
 import type { PossibleOwner, TerminalOwners } from "./terminal-owners.ts";
-import { ToolCalls, type UnfinishedCalls } from "./tool-calls.ts";
+import { parentOf, ToolCalls, type UnfinishedCalls } from "./tool-calls.ts";
 import type { UsageMeter } from "./usage-meter.ts";
 
 /** Maximum length of a message ID, in code points. */
@@ -30,8 +30,8 @@ export interface EventMapperOptions {
 /**
  * Converts the `session/update`s of a turn to events of the gateway. The events are valid, whatever the agent sends.
  *
- * Ignored updates: `user_message_chunk`, because the gateway has the prompt; `session_info_update`, because users name
- * sessions; updates of settings and commands, which `AgentSetup` handles; unknown ones.
+ * Ignored updates: `user_message_chunk`, because the gateway has the prompt; titles and notices, which `SessionReports` handles;
+ * updates of settings and commands, which `AgentSetup` handles; unknown ones.
  */
 export class EventMapper {
   readonly #options: EventMapperOptions;
@@ -47,17 +47,20 @@ export class EventMapper {
   update(update: unknown): void {
     if (!isRecord(update)) return;
     const { output, usage } = this.#options;
+    const parent = parentOf(update);
     switch (update["sessionUpdate"]) {
       case "agent_message_chunk":
-        output.text(textOfBlock(update["content"]), this.#detailOf(update));
+        if (parent === undefined) output.text(textOfBlock(update["content"]), this.#detailOf(update));
+        else this.#subagentText(parent, "message", update);
         break;
       case "agent_thought_chunk":
-        output.thought(textOfBlock(update["content"]), textField(update, "messageId"));
+        if (parent === undefined) output.thought(textOfBlock(update["content"]), textField(update, "messageId"));
+        else this.#subagentText(parent, "thought", update);
         break;
       case "tool_call":
       case "tool_call_update":
         this.#toolCalls.update(update);
-        if (update["status"] === "completed" || update["status"] === "failed") usage.toolEnded();
+        if (parent === undefined && (update["status"] === "completed" || update["status"] === "failed")) usage.toolEnded();
         break;
       case "plan":
         if (Array.isArray(update["entries"])) output.emit({ type: "plan.updated", entries: planOf(update["entries"]) });
@@ -74,6 +77,11 @@ export class EventMapper {
   toolCall(fields: Fields): Omit<AgentPermission, "options"> | undefined {
     this.#toolCalls.update(fields, true);
     return this.#toolCalls.describe(fields);
+  }
+
+  #subagentText(parentToolCallId: string, kind: "message" | "thought", { content }: Fields): void {
+    const text = textOfBlock(content);
+    if (text !== "") this.#options.output.emit({ type: "subagent.text", parentToolCallId, kind, text });
   }
 
   #detailOf(update: Fields): TextDetail {

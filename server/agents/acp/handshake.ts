@@ -25,7 +25,7 @@ import { announcesSteering } from "./steering.ts";
 export const CAPABILITIES: ClientCapabilities = {
   fs: { readTextFile: true, writeTextFile: true },
   terminal: true,
-  session: { configOptions: { boolean: {} } },
+  session: { configOptions: { boolean: {} }, notices: {} },
   elicitation: { form: {} },
 };
 
@@ -63,7 +63,7 @@ export async function openSession(
   knownAgent: () => KnownAgent | undefined,
 ): Promise<OpenSession> {
   try {
-    const initialized = await initialize(agent);
+    const initialized = await initialize(agent, { ...CAPABILITIES, ...knownAgent()?.capabilities });
     authentication.offered = methodIds(initialized);
     const capabilities = isRecord(initialized.agentCapabilities) ? initialized.agentCapabilities : {};
     const promptCapabilities: PromptCapabilities = isRecord(capabilities.promptCapabilities) ? capabilities.promptCapabilities : {};

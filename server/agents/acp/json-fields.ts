@@ -9,6 +9,14 @@ export function textField(fields: Fields, name: string): string | undefined {
   return typeof value === "string" && value !== "" ? value : undefined;
 }
 
+/** Returns the object at a path of nested fields. Empty if there is none. */
+export function fieldsAt(fields: Fields, ...path: string[]): Fields {
+  return path.reduce<Fields>((outer, name) => {
+    const inner = outer[name];
+    return isRecord(inner) ? inner : {};
+  }, fields);
+}
+
 /** Returns the objects in a list, without any other items. Empty if the value is not a list. */
 export function objectsOf(list: unknown): Fields[] {
   return Array.isArray(list) ? list.filter(isRecord) : [];

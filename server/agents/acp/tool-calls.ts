@@ -6,7 +6,7 @@ import { truncate } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentEvent, AgentPermission, TurnOutput } from "../runtime/agent-runtime.ts";
 import { textOfContent, toolContent } from "./content-blocks.ts";
-import { type Fields, objectsOf, textField } from "./json-fields.ts";
+import { type Fields, fieldsAt, objectsOf, textField } from "./json-fields.ts";
 import { exitOf, failureOfExit, type ReportedExit, type TerminalReport, terminalReportOf } from "./reported-terminal.ts";
 import type { PossibleOwner, TerminalOwners } from "./terminal-owners.ts";
 import { relativeLocation } from "./workspace-location.ts";
@@ -17,6 +17,8 @@ const NAME_LENGTH = 200;
 const TITLE_LENGTH = 1000;
 /** Maximum number of open tool calls. Further ones are ignored. */
 const MAX_OPEN_CALLS = 10_000;
+/** Length of the progress messages that are kept for a tool call, in UTF-16 units. */
+const MAX_PROGRESS_UNITS = 16 * 1024;
 
 const KINDS: Readonly<Record<ToolKind, true>> = {
   read: true,
@@ -46,6 +48,7 @@ interface Reported {
 interface OpenCall {
   readonly toolCallId: string;
   readonly toolName: string;
+  readonly parent: Pick<ToolLabel, "parentToolCallId">;
   readonly startedAt: number;
   /** Whether `tool_call` was emitted. */
   called: boolean;
@@ -59,11 +62,12 @@ interface OpenCall {
   terminal?: { readonly terminalId: string; exit: ReportedExit | undefined };
 }
 
-/** Name, title and kind of a tool call. */
+/** Name, title, kind and parent of a tool call. */
 export interface ToolLabel {
   readonly toolName: string;
   readonly title?: string;
   readonly kind?: ToolKind;
+  readonly parentToolCallId?: string;
 }
 
 /**
@@ -201,8 +205,9 @@ export class ToolCalls {
   #abandon(call: OpenCall, failure: string | null): void {
     if (!call.called) this.#call(call);
     this.#end(call, failure);
-    const { toolCallId, toolName, known } = call;
-    if (this.#unfinished.size < MAX_OPEN_CALLS) this.#unfinished.set(toolCallId, { toolName, ...labelOf(known.title, known.kind) });
+    const { toolCallId, toolName, parent, known } = call;
+    if (this.#unfinished.size < MAX_OPEN_CALLS)
+      this.#unfinished.set(toolCallId, { toolName, ...parent, ...labelOf(known.title, known.kind) });
   }
 
   #start(toolCallId: string, fields: Fields): OpenCall | undefined {
@@ -212,12 +217,14 @@ export class ToolCalls {
     const kind = kindOf(fields["kind"]) ?? earlier?.kind;
     const label = labelOf(titleOf(fields) ?? earlier?.title, kind);
     const toolName = truncate(textField(fields, "name") ?? earlier?.toolName ?? kind ?? "other", NAME_LENGTH);
+    const parentToolCallId = parentOf(fields) ?? earlier?.parentToolCallId;
+    const parent = parentToolCallId === undefined ? {} : { parentToolCallId };
     const known: Reported = { ...label, status: "pending" };
     // Agents often report empty values until they know the actual ones. These need no event.
     const emitted: Reported = { ...known, input: {}, locations: [], content: [] };
-    const call: OpenCall = { toolCallId, toolName, startedAt: this.#now(), called: false, isAnnounced: false, known, emitted };
+    const call: OpenCall = { toolCallId, toolName, parent, startedAt: this.#now(), called: false, isAnnounced: false, known, emitted };
     this.#open.set(toolCallId, call);
-    this.#emit({ type: "tool_call_start", toolCallId, toolName, ...label });
+    this.#emit({ type: "tool_call_start", toolCallId, toolName, ...label, ...parent });
     return call;
   }
 
@@ -225,6 +232,8 @@ export class ToolCalls {
   #merge(known: Reported, fields: Fields): void {
     const { rawInput, rawOutput, content, locations, status } = fields;
     if (rawInput !== undefined && rawInput !== null) known.input = rawInput;
+    const progress = textField(fieldsAt(fields, "_meta", "mcp_output_delta"), "data");
+    if (progress !== undefined) known.output = withProgress(known.output, progress);
     if (rawOutput !== undefined && rawOutput !== null) known.output = rawOutput;
     if (Array.isArray(content)) known.content = toolContent(this.#root, content);
     if (Array.isArray(locations)) known.locations = objectsOf(locations).flatMap((place) => this.#location(place));
@@ -301,9 +310,24 @@ function terminalsIn({ content = [] }: Reported): string[] {
   return content.flatMap((item) => (item.type === "terminal" ? [item.terminalId] : []));
 }
 
+/** Appends a progress message of an MCP tool to the earlier ones. They are the output of the tool call until it has a result. */
+function withProgress(output: unknown, message: string): string {
+  return (typeof output === "string" ? `${output}\n${message}` : message).slice(-MAX_PROGRESS_UNITS).toWellFormed();
+}
+
+/** Returns the tool call that started the sub-agent from which an update comes; undefined if it comes from the agent itself. */
+export function parentOf(update: Fields): string | undefined {
+  return idOf(fieldsAt(update, "_meta", "claudeCode"), "parentToolUseId");
+}
+
+/** Marks an update as that of a sub-agent, in the form that `parentOf` reads. */
+export function withParent(update: Fields, parentToolUseId: string | undefined): Fields {
+  return { ...update, _meta: { ...fieldsAt(update, "_meta"), claudeCode: { parentToolUseId } } };
+}
+
 /** Returns the ID of a tool call. Replaces an ID that is too long for the spec by its hash. */
-function idOf(fields: Fields): string | undefined {
-  const given = textField(fields, "toolCallId");
+function idOf(fields: Fields, name = "toolCallId"): string | undefined {
+  const given = textField(fields, name);
   if (given === undefined || given.length <= ID_LENGTH) return given;
   return createHash("sha256").update(given).digest("hex");
 }

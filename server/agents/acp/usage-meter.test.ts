@@ -7,12 +7,14 @@ const usd = (amount: number) => ({ amount, currency: "USD" });
 
 test("until the agent tells a turn's own numbers, what is in its context counts as its input", () => {
   const meter = new UsageMeter();
+  const context = { used: 1200, size: 200_000 };
   meter.beginTurn();
-  expect(meter.context({ used: 1200, size: 200_000 })).toEqual({ type: "usage.updated", inputTokens: 1200, outputTokens: 0 });
+  expect(meter.context({ used: 1200, size: 200_000 })).toEqual({ type: "usage.updated", inputTokens: 1200, outputTokens: 0, context });
   expect(meter.prompt({ usage: { inputTokens: 3000, outputTokens: 40, totalTokens: 3040 } })).toEqual({
     type: "usage.updated",
     inputTokens: 3000,
     outputTokens: 40,
+    context,
   });
 });
 

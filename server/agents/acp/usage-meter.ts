@@ -1,4 +1,4 @@
-import type { Cost } from "../../../generated/gateway/types.ts";
+import type { ContextSize, Cost } from "../../../generated/gateway/types.ts";
 import { fromScaled, toScaled } from "../../core/util/decimal.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
@@ -21,6 +21,8 @@ type UsageEvent = Extract<AgentEvent, { type: "usage.updated" }>;
  */
 export class UsageMeter {
   readonly cost = new CostCounter();
+  /** Latest size of the context, also from an earlier turn. */
+  #context: ContextSize | undefined;
   #contextTokens = 0;
   /** Sum of the contexts of the turn's earlier requests. */
   #earlierTokens = 0;
@@ -51,8 +53,10 @@ export class UsageMeter {
   }
 
   /** Handles a `usage_update`. Returns undefined if nothing has changed. */
-  context({ used, cost }: Fields): UsageEvent | undefined {
+  context({ used, size, cost }: Fields): UsageEvent | undefined {
     const context = count(used);
+    const capacity = count(size) ?? 0;
+    if (context !== undefined && capacity > 0) this.#context = { used: context, size: capacity };
     if (context !== undefined && context !== this.#contextTokens) {
       if (this.#isNextRequest) this.#earlierTokens = sum(this.#earlierTokens, this.#contextTokens);
       this.#isNextRequest = false;
@@ -74,6 +78,7 @@ export class UsageMeter {
   #event(): UsageEvent | undefined {
     const cost = this.cost.turn;
     const event: UsageEvent = { type: "usage.updated", ...(this.#reported ?? this.#estimate()), ...(cost === undefined ? {} : { cost }) };
+    if (this.#context !== undefined) event.context = this.#context;
     const key = JSON.stringify(event);
     if (key === this.#last) return undefined;
     this.#last = key;

@@ -33,6 +33,7 @@ test("a model agent answers, and its next request holds the conversation, also a
   checkLog(events);
   const tokens = { inputTokens: 100, cachedInputTokens: 60, outputTokens: 7 };
   expect(events).toContainEqual(expect.objectContaining({ type: "usage.updated", ...tokens, models: [{ model: "m", ...tokens }] }));
+  expect(events).toContainEqual(expect.objectContaining({ context: { used: tokens.inputTokens + tokens.outputTokens, size: 128_000 } }));
   await gateway.close();
 
   const catalogue = new AgentCatalogue({ assistant: { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m" } });

@@ -70,6 +70,7 @@ export class EnsembleInstance implements AgentInstance {
       tools: this.#tools,
       output,
       model: endpoint.model,
+      contextTokens,
       record: (record) => recorder.add(record),
       instructionsFor: (call, known, signal) =>
         this.#readInstructions((files) => folderInstructions(call, known, { files, contextTokens, signal })),

@@ -21,6 +21,8 @@ export interface TurnLoopOptions {
   readonly output: TurnOutput;
   /** Name of the model. */
   readonly model: string;
+  /** Number of tokens that the model can read. */
+  readonly contextTokens: number;
   /** Stores what the turn adds to the conversation. */
   readonly record: (record: TurnRecord) => void;
   /** Returns the instructions for the folders of a call that `known` does not contain; empty if there are none. */
@@ -238,7 +240,8 @@ export class TurnLoop {
       ...(cacheWriteTokens === 0 ? {} : { cacheWriteTokens }),
       outputTokens: outputTokens + usage.outputTokens,
     };
-    const { output, model } = this.#options;
-    output.emit({ type: "usage.updated", ...this.#usage, models: [{ model, ...this.#usage }] });
+    const { output, model, contextTokens } = this.#options;
+    const context = { used: usage.inputTokens + usage.outputTokens, size: contextTokens };
+    output.emit({ type: "usage.updated", ...this.#usage, models: [{ model, ...this.#usage }], context });
   }
 }

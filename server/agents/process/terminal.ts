@@ -1,14 +1,9 @@
 import type { Readable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
-import { setTimeout as delay, setImmediate as nextIteration } from "node:timers/promises";
+import { Backpressure } from "./backpressure.ts";
 import { OutputTail } from "./output-tail.ts";
 import { OutputThrottle } from "./output-throttle.ts";
 import { type Command, type ExitStatus, ProcessGroup } from "./process-group.ts";
-
-/** Maximum time to wait for the end of the output after the command has exited. */
-const DRAIN_MS = 2_000;
-/** Bytes per stream that are read without backpressure after the command has exited. More than a pipe holds. */
-const MAX_DRAIN_BYTES = 4 * 1024 * 1024;
 
 export type OutputStream = "stdout" | "stderr";
 
@@ -26,9 +21,7 @@ export class Terminal {
   readonly completed: Promise<ExitStatus>;
   readonly #group: ProcessGroup;
   readonly #tail: OutputTail;
-  /** Functions that resume the streams that wait for the reader. */
-  readonly #paused = new Set<() => void>();
-  #isDraining = false;
+  readonly #backpressure = new Backpressure();
   #exitStatus: ExitStatus | null = null;
 
   private constructor(group: ProcessGroup, { outputByteLimit, onOutput }: TerminalOptions) {
@@ -80,14 +73,10 @@ export class Terminal {
       this.#tail.push(data);
       await hand(data);
     };
-    let drained = 0;
     try {
       for await (const chunk of source as AsyncIterable<Buffer>) {
         const ready = take(decoder.write(chunk)).then(() => throttle.read(chunk.length));
-        if (this.#isDraining) drained += chunk.length;
-        // Waiting after the exit would leave output in the pipe when it is closed. Only a stray process can exceed the limit.
-        if (this.#isDraining && drained <= MAX_DRAIN_BYTES) ready.catch(() => undefined);
-        else await this.#pause(ready);
+        await this.#backpressure.pause(chunk.length, ready);
       }
       take(decoder.end()).catch(() => undefined);
     } catch {
@@ -95,21 +84,9 @@ export class Terminal {
     }
   }
 
-  /** Waits until the reader is ready, or until the command exits. */
-  async #pause(ready: Promise<void>): Promise<void> {
-    const { promise, resolve, reject } = Promise.withResolvers<void>();
-    this.#paused.add(resolve);
-    ready.then(resolve, reject);
-    await promise.finally(() => this.#paused.delete(resolve));
-  }
-
   async #complete(read: Promise<unknown>): Promise<ExitStatus> {
     const exitStatus = await this.#group.ended;
-    this.#isDraining = true;
-    for (const resume of this.#paused) resume();
-    // After a blocked event loop, timers run before the pipes are read.
-    await Promise.race([read, delay(DRAIN_MS, undefined, { ref: false }).then(() => nextIteration())]);
-    // A process that has left the group may keep the pipes open.
+    await this.#backpressure.drain(read);
     this.#group.stdout.destroy();
     this.#group.stderr.destroy();
     this.#exitStatus = exitStatus;

@@ -38,6 +38,8 @@ type AgentEventType =
   | "sandbox.provisioning"
   | "sandbox.init"
   | "sandbox.removed"
+  | "subagent.text"
+  | "agent.notice"
   | "plan.updated"
   | "usage.updated"
   | "agent.retrying"
@@ -140,6 +142,8 @@ export interface AgentContext {
   readonly settingsChanged: (settings: AgentSettings) => void;
   /** Called when the agent's commands are first known and whenever they change. */
   readonly commandsChanged: (commands: readonly AgentCommand[]) => void;
+  /** Called when the agent has a new title for the session, within a turn or outside. Omitted if there is no session to name. */
+  readonly titleChanged?: (title: string) => void;
   /** Called when the agent becomes active without a turn. The gateway then starts one with `listen` or `prompt`. */
   readonly activityStarted: () => void;
   /** The agent's working directory. It exists. */
@@ -201,12 +205,15 @@ export type ConversationEvent = { readonly seq: number } & (
   | (Pick<TurnComplete | TurnStopped | TurnError, "type"> & { readonly turnId?: string })
 );
 
+/** A message with the end of the output of some of its tool calls, by `toolCallId`. */
+export type EarlierMessage = HistoryMessage & { readonly outputs?: readonly { readonly toolCallId: string; readonly text: string }[] };
+
 /** Earlier messages of a session. Both methods fail if the log cannot be read. */
 export interface MessageHistory {
   /** Returns the number of messages. */
   count(): Promise<number>;
   /** Returns the latest messages, newest first, until their texts exceed `maxBytes`. `text` is the separated one. */
-  newest(maxBytes: number): Promise<HistoryMessage[]>;
+  newest(maxBytes: number): Promise<EarlierMessage[]>;
 }
 
 /** The session before the running turn, without turns that were rewound. All methods fail if the log cannot be read. */

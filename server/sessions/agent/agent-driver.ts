@@ -30,7 +30,7 @@ const START_GRACE_MS = 3_000;
 /** The part of `AgentContext` that does not depend on the current turn or client. */
 export type AgentEnvironment = Omit<
   AgentContext,
-  "mcpServers" | "host" | "starting" | "settingsChanged" | "commandsChanged" | "activityStarted"
+  "mcpServers" | "host" | "starting" | "settingsChanged" | "commandsChanged" | "titleChanged" | "activityStarted"
 > & {
   /** Settings to apply before the first turn. None by default. */
   readonly chosenSettings?: readonly WantedSetting[] | undefined;
@@ -299,6 +299,9 @@ export class AgentDriver {
       },
       commandsChanged: (commands) => {
         if (isCurrent()) profile.commands(commands);
+      },
+      titleChanged: (title) => {
+        if (isCurrent()) report({ kind: "title", title });
       },
       activityStarted: () => {
         if (isCurrent()) this.reportUnpromptedActivity();

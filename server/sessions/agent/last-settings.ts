@@ -1,11 +1,11 @@
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
-import type { AgentSettings } from "../../../generated/gateway/types.ts";
+import type { AgentSettings, ContextSize } from "../../../generated/gateway/types.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 
-/** Type of an event that reports settings. */
-export type SettingsEventType = "settings.updated" | "commands.updated";
+/** Type of an event that reports settings, commands or the size of the context. */
+export type SettingsEventType = "settings.updated" | "commands.updated" | "usage.updated";
 
-/** Reads the latest event of a type from the log; undefined if there is none. */
+/** Reads the latest event of a type from the log; undefined if there is none. A later rewind takes the place of `usage.updated`. */
 export type ReadLastEvent = (type: SettingsEventType) => Promise<DurableEventBody | undefined>;
 
 const NONE: AgentSettings = { modes: null, options: [], commands: [] };
@@ -14,9 +14,10 @@ function settingsIn({ modes, options, account }: Omit<AgentSettings, "commands">
   return { modes, options, ...(account === undefined ? {} : { account }) };
 }
 
-/** The settings and commands that the agent of a session reported last, also before the session was loaded. */
+/** The settings, commands and size of the context that the agent of a session reported last, also before the session was loaded. */
 export class LastSettings {
   #current: AgentSettings = NONE;
+  #context: ContextSize | undefined;
   readonly #unknown: Set<SettingsEventType>;
   readonly #read: ReadLastEvent | undefined;
   readonly #logger: Logger;
@@ -27,11 +28,16 @@ export class LastSettings {
   constructor(read: ReadLastEvent | undefined, logger: Logger) {
     this.#read = read;
     this.#logger = logger;
-    this.#unknown = new Set(read === undefined ? [] : ["settings.updated", "commands.updated"]);
+    this.#unknown = new Set(read === undefined ? [] : ["settings.updated", "commands.updated", "usage.updated"]);
   }
 
   get current(): AgentSettings {
     return this.#current;
+  }
+
+  /** Undefined if the agent has reported none, or turns were rewound since. */
+  get context(): ContextSize | undefined {
+    return this.#context;
   }
 
   /** False if the log is known to contain no settings. */
@@ -55,6 +61,11 @@ export class LastSettings {
 
   /** Applies an event of the log. Ignores those of other types. */
   apply(event: DurableEventBody): void {
+    if (event.type === "usage.updated" || event.type === "session_rewound") {
+      this.#context = event.type === "usage.updated" ? event.context : undefined;
+      this.#unknown.delete("usage.updated");
+      return;
+    }
     if (event.type === "settings.updated") this.#current = { ...settingsIn(event), commands: this.#current.commands };
     else if (event.type === "commands.updated") this.#current = { ...this.#current, commands: event.commands };
     else return;

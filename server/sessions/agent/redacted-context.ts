@@ -19,6 +19,7 @@ export function redactedContext(context: AgentContext, secrets: SecretValues): A
     },
     settingsChanged: (settings) => context.settingsChanged(secrets.removeFrom(settings)),
     commandsChanged: (commands) => context.commandsChanged(secrets.removeFrom(commands)),
+    titleChanged: (title) => context.titleChanged?.(secrets.remove(title)),
     starting: (elapsedMs, output) => context.starting(elapsedMs, output === undefined ? undefined : secrets.remove(output)),
     keepFile: (bytes) => context.keepFile(secrets.removeFromFile(bytes)),
     warn: (message, detail) => context.warn(secrets.remove(message), secrets.removeFrom(detail)),

@@ -41,6 +41,8 @@ export class RedactedWriter implements OutputWriter {
   emit(event: AgentEvent): void {
     if (event.type === "terminal.stream") {
       this.#add(`${event.stream} ${event.terminalId}`, event.data, (data) => this.#writer.emit({ ...event, data }));
+    } else if (event.type === "subagent.text") {
+      this.#add(`subagent ${event.kind} ${event.parentToolCallId}`, event.text, (text) => this.#writer.emit({ ...event, text }));
     } else if (event.type === "tool_call_delta") {
       this.#add(`delta ${event.toolCallId}`, event.delta, (delta) => this.#writer.emit({ ...event, delta }));
     } else {

@@ -15,6 +15,7 @@ const BETWEEN_MESSAGES = "\n\n";
 const HEAD_FIELDS: ReadonlySet<string> = new Set(["type", "turnId", "toolCallId"]);
 
 type Output = Extract<TurnEventBody, { type: "terminal.stream" }>;
+type SubagentText = Extract<TurnEventBody, { type: "subagent.text" }>;
 
 /** Sink and clock of a `TurnWriter`. */
 export interface TurnWriterOptions {
@@ -36,7 +37,9 @@ export class TurnWriter {
   readonly #thought = new TextBuffer();
   /** By terminal and stream. */
   readonly #outputs = new Map<string, { readonly buffer: TerminalBuffer; readonly of: Omit<Output, "data"> }>();
-  /** Names of the non-empty buffers, in the order in which they were filled: `text`, `thought`, or a name of `#outputs`. */
+  /** By sub-agent and kind of text. */
+  readonly #subagents = new Map<string, { readonly buffer: TextBuffer; readonly of: Omit<SubagentText, "text"> }>();
+  /** Names of the non-empty buffers, in the order in which they were filled: `text`, `thought`, or a name of `#outputs` or `#subagents`. */
   readonly #filled = new Set<string>();
   readonly #updates = new PacedUpdates(LIMITS.coalesceTime);
   /** Text of the current thought so far; null if the agent is not thinking. */
@@ -90,6 +93,10 @@ export class TurnWriter {
       this.#print(owned);
       return;
     }
+    if (owned.type === "subagent.text") {
+      this.#addSubagentText(owned);
+      return;
+    }
     this.finish();
     if (owned.type === "tool_call_update") {
       this.#updates.add(owned);
@@ -111,6 +118,7 @@ export class TurnWriter {
   close(): void {
     this.finish();
     this.#writeText(true);
+    for (const name of this.#subagents.keys()) this.#writeSubagentText(name, true);
     for (const { of } of this.#outputs.values()) this.#finishOutputs(of.terminalId);
     this.#cancelTimer?.();
     this.#cancelUpdateTimer?.();
@@ -137,6 +145,7 @@ export class TurnWriter {
     if (!this.#filled.delete(name)) return;
     if (name === "text") this.#writeText();
     else if (name === "thought") this.#writeThought();
+    else if (this.#subagents.has(name)) this.#writeSubagentText(name);
     else this.#writeOutput(name);
   }
 
@@ -161,6 +170,20 @@ export class TurnWriter {
     this.#writeThought(true);
     this.#append(limitEvent({ type: "thinking.complete", turnId: this.#options.turnId, text: this.#thinking.toWellFormed() }));
     this.#thinking = null;
+  }
+
+  #addSubagentText({ text, ...of }: SubagentText): void {
+    const name = `${of.kind} ${of.parentToolCallId}`;
+    const subagent = this.#subagents.get(name) ?? { buffer: new TextBuffer(), of };
+    this.#subagents.set(name, subagent);
+    subagent.buffer.add(text);
+    this.#schedule(name, subagent.buffer.isFull);
+  }
+
+  #writeSubagentText(name: string, isLast = false): void {
+    const subagent = this.#subagents.get(name);
+    if (subagent === undefined) return;
+    for (const text of pieces(subagent.buffer.take(isLast))) this.#append({ ...subagent.of, text });
   }
 
   #print({ data, ...of }: Output): void {

@@ -1,12 +1,15 @@
-import type { Cost, HistoryMessage } from "../../../generated/gateway/types.ts";
-import type { Conversation, ConversationEvent } from "../../agents/runtime/agent-runtime.ts";
+import type { Cost } from "../../../generated/gateway/types.ts";
+import type { Conversation, ConversationEvent, EarlierMessage } from "../../agents/runtime/agent-runtime.ts";
 import { addCost } from "../../core/storage/session-totals.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { readLinkedFile } from "../../files/workspace/kept-files.ts";
 import { readConversationEvents } from "./conversation-events.ts";
 import { countMessagesBefore, type Query, readHistoryBefore, readTurnStartAt } from "./history.ts";
+import { withToolOutputs } from "./tool-outputs.ts";
 
 const PAGE_MESSAGES = 100;
+/** Number of the newest messages that include the output of their tool calls. */
+const MESSAGES_WITH_OUTPUT = 6;
 
 /** Last reported cost of each turn since the agent's process was last replaced. */
 const COSTS = `
@@ -29,15 +32,16 @@ export class EarlierConversation implements Conversation {
     return countMessagesBefore(query, await endOfConversation(query));
   }
 
-  async newest(maxBytes: number): Promise<HistoryMessage[]> {
+  async newest(maxBytes: number): Promise<EarlierMessage[]> {
     const query = await this.#upToDate();
-    const newest: HistoryMessage[] = [];
+    const newest: EarlierMessage[] = [];
     let bytes = 0;
     for (let before: number | null = await endOfConversation(query); before !== null && bytes <= maxBytes; ) {
       const { messages, nextBeforeSeq } = await readHistoryBefore(query, before, PAGE_MESSAGES);
       for (const { separatedText, ...message } of messages.reverse()) {
         const text = separatedText ?? message.text;
-        newest.push({ ...message, text });
+        const hasOutput = message.toolCalls !== undefined && newest.length < MESSAGES_WITH_OUTPUT;
+        newest.push({ ...(hasOutput ? await withToolOutputs(query, message) : message), text });
         bytes += Buffer.byteLength(text);
       }
       before = nextBeforeSeq;

@@ -58,6 +58,8 @@ export type Input =
   | ({ readonly kind: "settings" } & SettingsReport)
   /** The agent reported its commands. */
   | { readonly kind: "commands"; readonly commands: readonly AgentCommand[] }
+  /** The agent reported a title for the session. */
+  | { readonly kind: "title"; readonly title: string }
   /** The agent asks a question or requests a permission. */
   | { readonly kind: "ask"; readonly turnId: string; readonly request: OpenRequest }
   | { readonly kind: "answer"; readonly requestId: string; readonly answer: RequestAnswer; readonly userId: string }
@@ -123,6 +125,9 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       break;
     case "commands":
       updateCommands(builder, input.commands);
+      break;
+    case "title":
+      if (state.closing === null) builder.effect({ kind: "name", title: input.title });
       break;
     case "update":
       update(builder, input.event);
@@ -213,7 +218,7 @@ function update(builder: StepBuilder, event: TurnEventBody): void {
   if (work !== active.work) builder.setActive({ work });
   if (event.type === "agent.retrying") builder.setActive({ retry: retryIn(event) });
   if (event.type === "usage.updated") {
-    const { type, turnId, creditsReserved, creditsSpent, ...usage } = event;
+    const { type, turnId, context, creditsReserved, creditsSpent, ...usage } = event;
     builder.setActive({ usage });
   }
 }

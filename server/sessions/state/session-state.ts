@@ -94,6 +94,8 @@ export type Effect =
   | { readonly kind: "kill" }
   /** Abort the start of the agent. No input follows. */
   | { readonly kind: "abandon" }
+  /** Offer the title of the agent as the name of the session. */
+  | { readonly kind: "name"; readonly title: string }
   /** Free what is kept for a turn that has ended. A turn that was withdrawn from the queue also has reserved credits. */
   | { readonly kind: "settle"; readonly turn: AcceptedTurn; readonly isWithdrawn: boolean };
 

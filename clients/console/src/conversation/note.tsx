@@ -18,7 +18,7 @@ export function Note({ event }: { event: NoteEvent }): JSX.Element | null {
   const content = explanationOf(event);
   if (content === null) return null;
   return (
-    <p class="note">
+    <p class={event.type === "agent.notice" && event.severity === "error" ? "note bad" : "note"}>
       <Icon name="alert" />
       {visibleText(content)}
     </p>
@@ -27,6 +27,8 @@ export function Note({ event }: { event: NoteEvent }): JSX.Element | null {
 
 function explanationOf(event: Exclude<NoteEvent, { type: "steered" }>): string | null {
   switch (event.type) {
+    case "agent.notice":
+      return event.description === undefined ? event.title : `${event.title.replace(/\.$/, "")}: ${event.description}`;
     case "context.restored":
       if (event.how === "loaded") return null;
       return event.how === "lost" ? text.contextLost : text.contextRetold(event.messages);

@@ -6,10 +6,11 @@ import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { Plan } from "./plan.tsx";
 
-/** Plan, changed files and usage of a session. */
+/** Plan, changed files, size of the context and usage of a session. */
 export function Panel({ sessionId, view }: { sessionId: string; view: SessionView }): JSX.Element {
   const files = view.files.filter((file) => changeOf(file) !== null);
   const { inputTokens, outputTokens, cost } = view.usage;
+  const { context } = view;
   const isEmpty = view.plan === null && files.length === 0;
   return (
     <aside class="panel" aria-label={text.panel}>
@@ -36,6 +37,16 @@ export function Panel({ sessionId, view }: { sessionId: string; view: SessionVie
         </section>
       )}
       {isEmpty && <p class="soft">{text.emptyPanel}</p>}
+      {context !== undefined && (
+        <section>
+          <header>
+            <h2>{text.contextSize}</h2>
+            <span>{text.percent(context.used / context.size)}</span>
+          </header>
+          <progress class="context-size" value={context.used} max={context.size} aria-hidden="true" />
+          <p class="soft">{text.tokensOf(context.used, context.size)}</p>
+        </section>
+      )}
       {inputTokens + outputTokens > 0 && (
         <section>
           <header>

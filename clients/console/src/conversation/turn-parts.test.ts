@@ -55,3 +55,23 @@ test("an answered question is shown with its answer, an open one is not", () => 
     { kind: "question", question: { question: "Who?" }, answer: { answers: { name: "Ada" } } },
   ]);
 });
+
+test("the work of a sub-agent follows its tool call, and does not split the text of the agent", () => {
+  const call = (id: string, parent = {}) => ({ type: "tool", key: id, id, status: "completed", terminals: [], ...parent }) as const;
+  const said = (text: string) => ({ type: "subagent", key: text, parentId: "task", kind: "message", text }) as const;
+  const parts = partsOf([
+    call("task"),
+    { type: "text", key: "1", text: "Wai" },
+    call("inner", { parentId: "task" }),
+    said("Fou"),
+    { type: "text", key: "2", text: "ting" },
+    said("nd"),
+    call("late", { parentId: "of an earlier turn" }),
+  ]);
+  expect(parts).toMatchObject([
+    { key: "task" },
+    { kind: "subagent", parts: [{ key: "inner" }, { item: { text: "Found" } }] },
+    { item: { text: "Waiting" } },
+    { kind: "subagent", parts: [{ key: "late" }] },
+  ]);
+});

@@ -1,5 +1,5 @@
 import type { ApprovalResolved, PendingRequest, QuestionAnswered, QuestionRequested } from "#sdk";
-import type { ToolItem, TurnItem } from "#sdk/view";
+import { isContinued, type ToolItem, type TurnItem } from "#sdk/view";
 
 /** A part of a turn as it is drawn. */
 export type TurnPart =
@@ -7,6 +7,8 @@ export type TurnPart =
   | { readonly kind: "tool"; readonly key: string; readonly tool: ToolItem; readonly permission: Permission | undefined }
   /** Neighbouring tool calls that only looked at something. */
   | { readonly kind: "looks"; readonly key: string; readonly tools: readonly ToolItem[] }
+  /** The work of a sub-agent. It follows the tool call that started it, if that is in the same turn. */
+  | { readonly kind: "subagent"; readonly key: string; readonly parts: readonly TurnPart[] }
   | { readonly kind: "question"; readonly key: string; readonly question: QuestionRequested; readonly answer: QuestionAnswered }
   | { readonly kind: "permission"; readonly key: string; readonly title: string; readonly answer: ApprovalResolved };
 
@@ -16,8 +18,8 @@ export type Permission = ApprovalResolved | "waiting";
 const LOOKS = new Set(["read", "search", "fetch"]);
 
 /**
- * Returns the parts of a turn: successful reads and searches are joined, and permissions belong to their tool calls. Open requests are
- * left out, as they stand above the text field. Pure.
+ * Returns the parts of a turn: successful reads and searches are joined, permissions belong to their tool calls, and the work of
+ * each sub-agent is nested. Open requests are left out, as they stand above the text field. Pure.
  */
 export function partsOf(items: readonly TurnItem[]): TurnPart[] {
   const permissions = new Map<string, Permission>();
@@ -29,15 +31,31 @@ export function partsOf(items: readonly TurnItem[]): TurnPart[] {
     if (item.type !== "request" || tool === undefined) continue;
     permissions.set(tool, item.answer?.type === "approval_resolved" ? item.answer : "waiting");
   }
-  const parts: TurnPart[] = [];
+  const parents = new Set(items.map(parentOf));
+  const outermost: TurnPart[] = [];
+  const nested = new Map<string, TurnPart[]>();
+  const nest = (parentId: string, outer: TurnPart[]) => {
+    const known = nested.get(parentId);
+    if (known !== undefined) return known;
+    const parts: TurnPart[] = [];
+    nested.set(parentId, parts);
+    outer.push({ kind: "subagent", key: `work of ${parentId}`, parts });
+    return parts;
+  };
   for (const item of items) {
+    const parentId = parentOf(item);
+    const parts = parentId === undefined ? outermost : nest(parentId, outermost);
+    const last = parts.at(-1);
     if (item.type === "tool") {
-      const last = parts.at(-1);
       const permission = permissions.get(item.id);
       const isLook = item.status === "completed" && permission === undefined && LOOKS.has(item.kind ?? "");
       if (isLook && last?.kind === "looks") parts[parts.length - 1] = { ...last, tools: [...last.tools, item] };
       else if (isLook) parts.push({ kind: "looks", key: item.key, tools: [item] });
       else parts.push({ kind: "tool", key: item.key, tool: item, permission });
+      if (parents.has(item.id)) nest(item.id, parts);
+    } else if (last?.kind === "item" && "text" in last.item && "text" in item && isContinued(last.item, item)) {
+      // Another agent has interrupted the text.
+      parts[parts.length - 1] = { ...last, item: { ...last.item, text: last.item.text + item.text } };
     } else if (item.type !== "request") {
       parts.push({ kind: "item", key: item.key, item });
     } else {
@@ -49,5 +67,9 @@ export function partsOf(items: readonly TurnItem[]): TurnPart[] {
       }
     }
   }
-  return parts;
+  return outermost;
+}
+
+function parentOf(item: TurnItem): string | undefined {
+  return "parentId" in item ? item.parentId : undefined;
 }

@@ -67,11 +67,7 @@ function WholeTurn({ turn, onRepeat, onRewind }: TurnProps): JSX.Element {
           {text.earlierParts(first)}
         </button>
       )}
-      {parts.slice(first).map((part) => (
-        <ErrorBoundary key={part.key} instead={<pre class="value">{JSON.stringify(part)}</pre>}>
-          {draw(part, start)}
-        </ErrorBoundary>
-      ))}
+      {drawAll(parts.slice(first), start)}
       {end === undefined && parts.length === 0 && starting !== undefined && (
         <p class="note">
           <Dot state="working" />
@@ -106,12 +102,22 @@ function Prompt({ start }: { start: NonNullable<TurnView["start"]> }): JSX.Eleme
   );
 }
 
+function drawAll(parts: readonly TurnPart[], start: TurnStarted | undefined): ComponentChildren {
+  return parts.map((part) => (
+    <ErrorBoundary key={part.key} instead={<pre class="value">{JSON.stringify(part)}</pre>}>
+      {draw(part, start)}
+    </ErrorBoundary>
+  ));
+}
+
 function draw(part: TurnPart, start: TurnStarted | undefined): ComponentChildren {
   switch (part.kind) {
     case "tool":
       return <Tool tool={part.tool} permission={part.permission} start={start} />;
     case "looks":
       return <Looks tools={part.tools} />;
+    case "subagent":
+      return <Subagent parts={part.parts} start={start} />;
     case "question":
       return <Answered question={part.question} answer={part.answer} />;
     case "permission":
@@ -124,6 +130,9 @@ function draw(part: TurnPart, start: TurnStarted | undefined): ComponentChildren
     case "item": {
       const { item } = part;
       if (item.type === "thought") return <Thought thought={item} />;
+      if (item.type === "subagent") {
+        return item.kind === "thought" ? <Thought thought={{ text: item.text, endedAt: 0 }} /> : <Markdown text={item.text} />;
+      }
       if (item.type === "note") return <Note event={item.event} />;
       if (item.type === "terminal") {
         return (
@@ -137,7 +146,22 @@ function draw(part: TurnPart, start: TurnStarted | undefined): ComponentChildren
   }
 }
 
-const Thought = memo(({ thought }: { thought: ThoughtItem }) => {
+/** The work of a sub-agent. It starts closed if drawing it would be slow. */
+function Subagent({ parts, start }: { parts: readonly TurnPart[]; start: TurnStarted | undefined }): JSX.Element {
+  const [isOpen, setOpen] = useState(parts.length <= PARTS_AT_ONCE);
+  return (
+    <details class="quiet-item" open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        <Icon name="plan" />
+        <h3>{text.subagentWork(parts.length)}</h3>
+        <Icon name="open" size={14} />
+      </summary>
+      {isOpen && <div class="subagent">{drawAll(parts, start)}</div>}
+    </details>
+  );
+}
+
+const Thought = memo(({ thought }: { thought: Omit<ThoughtItem, "type" | "key"> }) => {
   const { startedAt, endedAt, text: content } = thought;
   return (
     <details class="quiet-item">

@@ -190,6 +190,10 @@ export const text = {
   usage: "Usage",
   cacheUse: (read: number, written: number) =>
     read + written === 0 ? undefined : `${count(read, "token", "tokens")} read from the cache, ${number(written)} written to it`,
+  contextSize: "Context",
+  percent: (share: number) => `${number(Math.round(share * 100))} %`,
+  tokensOf: (used: number, size: number) => `${number(used)} of ${count(size, "token", "tokens")}`,
+  subagentWork: (steps: number) => `${count(steps, "step", "steps")} of a sub-agent`,
   tokensInOut: (input: number, output: number) => `${count(input, "token", "tokens")} in, ${number(output)} out`,
   moreActions: "More actions",
   name: "Name",

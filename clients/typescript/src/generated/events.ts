@@ -3,6 +3,7 @@
 import type {
   Ack,
   ActivitySynced,
+  AgentNotice,
   AgentRetrying,
   AgentStarting,
   ApprovalResolved,
@@ -54,6 +55,7 @@ import type {
   SettingsUpdated,
   StateSnapshot,
   Steered,
+  SubagentText,
   TerminalComplete,
   TerminalStream,
   TextDelta,
@@ -134,6 +136,8 @@ export interface EventMap {
   "agent.retrying": AgentRetrying;
   "agent.starting": AgentStarting;
   "context.restored": ContextRestored;
+  "subagent.text": SubagentText;
+  "agent.notice": AgentNotice;
   history: History;
   events: Events;
   file_list: FileList;
@@ -199,4 +203,6 @@ export type DurableEventMap = Pick<
   | "agent.retrying"
   | "agent.starting"
   | "context.restored"
+  | "subagent.text"
+  | "agent.notice"
 >;

@@ -165,6 +165,25 @@ export interface AgentModel {
   pricing?: TokenPricing;
 }
 
+/**
+ * The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
+ * A notice from outside of a turn is sent in the next turn.
+ */
+export interface AgentNotice {
+  type: "agent.notice";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  turnId: TurnId;
+  /** Importance of the notice. An `error` does not end the turn. */
+  severity: "info" | "warning" | "error";
+  /** Summary in plain text. */
+  title: string;
+  /** Details or advice in plain text. */
+  description?: string;
+}
+
 /** A page of the agent catalogue, sorted by agent type. */
 export interface AgentPage {
   /** Items of this page. */
@@ -1072,6 +1091,14 @@ export interface ContextRestored {
   reason?: ErrorMessage;
 }
 
+/** Size of the conversation that an agent's model reads, in tokens. */
+export interface ContextSize {
+  /** Tokens in the context after the latest request to the model. Decreases when the agent compacts the conversation. */
+  used: Count;
+  /** Tokens that the context can hold. */
+  size: number;
+}
+
 /** A cost in a currency. */
 export interface Cost {
   /** Amount of money or credits. */
@@ -1235,7 +1262,7 @@ export interface DiffBlock {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | ContextRestored | FileRestored | SessionRewound;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | FileRestored | SessionRewound;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -4997,6 +5024,11 @@ export interface StateSnapshot {
   queuedTurns: QueuedTurn[];
   /** Latest settings of the agent, also while it is not running. `settings.updated` and `commands.updated` report changes. */
   settings: AgentSettings;
+  /**
+   * Latest size of the agent's context, also while it is not running. `usage.updated` reports changes. Absent if the agent has reported
+   * none, or turns were rewound since.
+   */
+  context?: ContextSize;
   /** Number of clients that have joined the session, including this one. */
   participants: Count;
 }
@@ -5061,6 +5093,22 @@ export interface StopTurn {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+}
+
+/** A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it. */
+export interface SubagentText {
+  type: "subagent.text";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  turnId: TurnId;
+  /** Tool call that started the sub-agent, as in `tool_call_start`. */
+  parentToolCallId: ToolCallId;
+  /** `message` for text that the sub-agent writes, `thought` for its reasoning. */
+  kind: "message" | "thought";
+  /** Text to append to the sub-agent's message or reasoning. */
+  text: string;
 }
 
 /** Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room. */
@@ -5371,6 +5419,11 @@ export interface ToolCallStart {
   /** Human-readable title of the tool call. */
   title?: string;
   kind?: ToolKind;
+  /**
+   * Tool call that started the sub-agent which makes this call. Absent for calls of the agent itself. If the sub-agent works in the
+   * background, that tool call may have ended, also in an earlier turn.
+   */
+  parentToolCallId?: ToolCallId;
 }
 
 /**
@@ -5827,6 +5880,8 @@ export interface UsageUpdated {
   models?: ModelUsage[];
   /** Cost so far. Absent if the agent reports none. */
   cost?: Cost;
+  /** Current size of the agent's context. Absent if the agent does not report it. */
+  context?: ContextSize;
   /** Credits reserved for the turn. Absent if the turn is not charged. */
   creditsReserved?: Decimal;
   /** Credits spent so far. Absent if the turn is not charged. */

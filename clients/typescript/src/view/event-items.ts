@@ -43,9 +43,11 @@ export function itemsOf(event: DurableEvent): readonly TurnItem[] {
       return [thought(event.seq, event.text)];
     case "thinking.complete":
       return [{ ...thought(event.seq, event.text), endedAt: event.ts }];
+    case "subagent.text":
+      return [{ type: "subagent", key: `subagent ${event.seq}`, parentId: event.parentToolCallId, kind: event.kind, text: event.text }];
     case "tool_call_start": {
-      const { toolCallId, toolName, title = toolName, kind, ts } = event;
-      return [tool(toolCallId, { name: toolName, title, kind, startedAt: ts })];
+      const { toolCallId, toolName, title = toolName, kind, parentToolCallId, ts } = event;
+      return [tool(toolCallId, { name: toolName, title, kind, parentId: parentToolCallId, startedAt: ts })];
     }
     case "tool_call_delta":
       return [tool(event.toolCallId, { inputText: event.delta })];
@@ -79,6 +81,7 @@ export function itemsOf(event: DurableEvent): readonly TurnItem[] {
     case "question_answered":
       return [{ ...request(event.requestId), answer: event }];
     case "steered":
+    case "agent.notice":
     case "context.restored":
     case "files_skipped":
     case "sandbox.provisioning":

@@ -47,6 +47,7 @@ export class ItemList {
     const last = this.#items.length - 1;
     switch (item.type) {
       case "text":
+      case "subagent":
         return isContinued(this.#items[last], item) ? last : -1;
       case "thought": {
         if (item.startedAt !== undefined) return -1;

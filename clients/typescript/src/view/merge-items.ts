@@ -1,4 +1,4 @@
-import type { TerminalView, TextItem, ThoughtItem, ToolItem, ToolStatus, TurnItem } from "./session-view.ts";
+import type { TerminalView, ThoughtItem, ToolItem, ToolStatus, TurnItem } from "./session-view.ts";
 import { joinOutput } from "./terminal-output.ts";
 
 /*
@@ -16,7 +16,8 @@ export function mergeItems(item: TurnItem, change: TurnItem): TurnItem {
   }
   switch (item.type) {
     case "text":
-      return { ...item, text: item.text + (change as TextItem).text };
+    case "subagent":
+      return { ...item, text: item.text + (change as typeof item).text };
     case "thought":
       return mergeThoughts(item, change as ThoughtItem);
     case "tool":
@@ -31,6 +32,7 @@ export function mergeItems(item: TurnItem, change: TurnItem): TurnItem {
 
 /** Whether a text continues the item before it. */
 export function isContinued(item: TurnItem | undefined, change: TurnItem | undefined): boolean {
+  if (item?.type === "subagent" && change?.type === "subagent") return item.parentId === change.parentId && item.kind === change.kind;
   if (item?.type !== "text" || change?.type !== "text") return false;
   return item.messageId === change.messageId && item.media === undefined && change.media === undefined;
 }

@@ -1,8 +1,10 @@
 import type {
   AgentCommand,
+  AgentNotice,
   AgentStarting,
   ApprovalResolved,
   ContextRestored,
+  ContextSize,
   DurableEvent,
   FileChanged,
   FileRestored,
@@ -21,6 +23,7 @@ import type {
   SettingsUpdated,
   StateSnapshot,
   Steered,
+  SubagentText,
   ToolContent,
   ToolKind,
   ToolLocation,
@@ -77,6 +80,8 @@ export interface SessionView {
   readonly settings: AgentSettings | null;
   /** Commands that the agent understands; null if it has reported none. */
   readonly commands: readonly AgentCommand[] | null;
+  /** Latest size of the agent's context. Absent if it has reported none since turns were rewound. */
+  readonly context?: ContextSize | undefined;
   /** Total usage of all turns up to event `usageSeq`. Failed turns are not included. */
   readonly usage: SessionUsage;
   readonly usageSeq: number;
@@ -111,13 +116,13 @@ export interface TurnView {
 }
 
 /** Usage of a turn. */
-export type UsageReport = Omit<UsageUpdated, "type" | "sessionId" | "seq" | "ts" | "turnId">;
+export type UsageReport = Omit<UsageUpdated, "type" | "sessionId" | "seq" | "ts" | "turnId" | "context">;
 
 /** The last event of a turn, without the text that the items of the turn contain. */
 export type TurnEnding = Omit<TurnComplete, "finalText"> | Omit<TurnStopped, "partialText"> | TurnError;
 
 /** A part of a turn. */
-export type TurnItem = TextItem | ThoughtItem | ToolItem | TerminalItem | RequestItem | NoteItem;
+export type TurnItem = TextItem | ThoughtItem | SubagentItem | ToolItem | TerminalItem | RequestItem | NoteItem;
 
 /** Fields common to all items. */
 interface Item<Type extends string> {
@@ -144,6 +149,14 @@ export interface ThoughtItem extends Item<"thought"> {
   readonly endedAt?: number;
 }
 
+/** Text or reasoning of a sub-agent. It is not part of the answer. */
+export interface SubagentItem extends Item<"subagent"> {
+  /** The `id` of the tool call that started the sub-agent. */
+  readonly parentId: string;
+  readonly kind: SubagentText["kind"];
+  readonly text: string;
+}
+
 /**
  * Progress of a tool call. `failed` and `interrupted` have an `error`. After `interrupted`, the turn ended before the tool call, whose
  * outcome is unknown.
@@ -154,6 +167,8 @@ export type ToolStatus = "pending" | "in_progress" | "completed" | "failed" | "i
 export interface ToolItem extends Item<"tool"> {
   /** The `toolCallId`. */
   readonly id: string;
+  /** The `id` of the tool call that started the sub-agent which makes this call. It may be in an earlier turn. */
+  readonly parentId?: string;
   /** Name of the tool. Absent if the tool call began before the first event of the view. */
   readonly name?: string;
   /** Human-readable title. `titleOf` also returns one for tool calls that have none. */
@@ -218,7 +233,7 @@ export interface NoteItem extends Item<"note"> {
 }
 
 /** The events that are shown as notes. */
-export type NoteEvent = Steered | ContextRestored | FilesSkipped | SandboxProvisioning | SandboxInit | SandboxRemoved;
+export type NoteEvent = Steered | AgentNotice | ContextRestored | FilesSkipped | SandboxProvisioning | SandboxInit | SandboxRemoved;
 
 /** A file that was changed once or more, by the agent or because a user restored an earlier version. */
 export interface ChangedFile {

@@ -25,7 +25,7 @@ export function turnChangeOf(event: DurableEvent): TurnChange | null {
     case "agent.retrying":
       return { retry: event };
     case "usage.updated": {
-      const { type: _type, sessionId: _sessionId, seq: _seq, ts: _ts, turnId: _turnId, ...usage } = event;
+      const { type: _type, sessionId: _sessionId, seq: _seq, ts: _ts, turnId: _turnId, context: _context, ...usage } = event;
       return { usage };
     }
     case "file_changed":

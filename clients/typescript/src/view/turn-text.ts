@@ -15,7 +15,7 @@ export function textOf({ items }: Pick<TurnView, "items">): string {
   return parts.join("");
 }
 
-/** Whether the text after an item starts a new paragraph. */
+/** Whether the text after an item starts a new paragraph. A sub-agent may make a call while the agent is in the middle of a sentence. */
 export function separatesText(item: TurnItem | undefined): boolean {
-  return item?.type === "tool" || item?.type === "request";
+  return (item?.type === "tool" && item.parentId === undefined) || item?.type === "request";
 }

@@ -101,6 +101,9 @@ export class ViewDraft {
       case "plan.updated":
         this.#set({ plan: event });
         return;
+      case "usage.updated":
+        if (event.context !== undefined) this.#set({ context: event.context });
+        break;
       case "queue.updated":
         this.#set({ queue: withChange(queue, event) });
         return;
@@ -150,6 +153,7 @@ export class ViewDraft {
       plan: later.plan ?? plan,
       settings: later.settings ?? settings,
       commands: later.commands ?? commands,
+      ...(later.context === undefined ? {} : { context: later.context }),
     });
     this.#hasNewRequests = true;
   }
@@ -165,6 +169,7 @@ export class ViewDraft {
     const { firstSeq, rewoundTo } = this.#view;
     // A turn without its start began before the view.
     this.#turns = this.#allTurns.filter(({ start }) => (start?.seq ?? firstSeq) <= afterSeq);
+    if (this.#view.context !== undefined) this.#set({ context: undefined });
     this.#set({ plan: null, rewoundTo: Math.min(afterSeq, rewoundTo ?? afterSeq) });
     this.#hasNewRequests = true;
   }
@@ -225,13 +230,14 @@ export class ViewDraft {
 }
 
 /** Returns the parts of a view that only a snapshot repeats, if the agent reported them earlier. */
-function reportedBy({ queuedTurns, settings }: StateSnapshot): Partial<SessionView> {
+function reportedBy({ queuedTurns, settings, context }: StateSnapshot): Partial<SessionView> {
   // Gateways of earlier versions do not send them.
   const { commands, ...reported }: StateSnapshot["settings"] = settings ?? { modes: null, options: [], commands: [] };
   return {
     queue: queuedTurns ?? [],
     ...(reported.modes === null && reported.options.length === 0 && reported.account === undefined ? {} : { settings: reported }),
     ...(commands.length === 0 ? {} : { commands }),
+    ...(context === undefined ? {} : { context }),
   };
 }
 

@@ -13,7 +13,12 @@ const UNSEEN: ReadonlySet<DurableEvent["type"]> = new Set<DurableEvent["type"]>(
 ]);
 
 /** Events whose texts form one message if they follow each other. */
-const CONTINUED: ReadonlySet<DurableEvent["type"]> = new Set<DurableEvent["type"]>(["text_delta", "thinking.progress", "agent.starting"]);
+const CONTINUED: ReadonlySet<DurableEvent["type"]> = new Set<DurableEvent["type"]>([
+  "text_delta",
+  "thinking.progress",
+  "subagent.text",
+  "agent.starting",
+]);
 
 /**
  * Assigns message IDs to chunks of text. Consecutive chunks of the same kind belong to the same message. A message ends at
@@ -28,7 +33,7 @@ export class MessageIds {
   /** Returns the ID of the message that an event belongs to or would start. */
   take(event: DurableEvent): string {
     if (!("turnId" in event) || UNSEEN.has(event.type)) return this.#id;
-    const messageId = event.type === "text_delta" ? event.messageId : undefined;
+    const messageId = sourceOf(event);
     const isSame = messageId === this.#messageId;
     this.#messageId = messageId;
     const continues = isSame && event.type === this.#type && CONTINUED.has(event.type);
@@ -38,4 +43,10 @@ export class MessageIds {
     }
     return this.#id;
   }
+}
+
+/** Returns the agent's ID of the message that an event belongs to. The texts of each sub-agent form their own messages. */
+function sourceOf(event: DurableEvent): string | undefined {
+  if (event.type === "subagent.text") return `${event.kind} ${event.parentToolCallId}`;
+  return event.type === "text_delta" ? event.messageId : undefined;
 }

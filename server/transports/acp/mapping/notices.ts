@@ -1,7 +1,7 @@
-import type { AgentRetrying, AgentStarting, ContextRestored, FilesSkipped } from "../../../../generated/gateway/types.ts";
+import type { AgentNotice, AgentRetrying, AgentStarting, ContextRestored, FilesSkipped } from "../../../../generated/gateway/types.ts";
 
 /** Events that people should know of, but for which the protocol has no update. */
-export type NoticeEvent = AgentStarting | AgentRetrying | ContextRestored | FilesSkipped;
+export type NoticeEvent = AgentNotice | AgentRetrying | AgentStarting | ContextRestored | FilesSkipped;
 
 /** Returns the text that explains an event to the user of an editor; null if there is nothing to explain. */
 export function noticeOf(event: NoticeEvent): string | null {
@@ -12,6 +12,8 @@ export function noticeOf(event: NoticeEvent): string | null {
         : `The agent is starting: ${event.output}`;
     case "agent.retrying":
       return retryNotice(event);
+    case "agent.notice":
+      return event.description === undefined ? event.title : `${event.title}\n${event.description}`;
     case "context.restored":
       return contextNotice(event);
     case "files_skipped":

@@ -84,6 +84,7 @@ export class SessionUpdates {
       case "text_delta":
         return [{ sessionUpdate: "agent_message_chunk", messageId, content: contentBlock(event.text, event.media, this.#cwd) }];
       case "thinking.progress":
+      case "subagent.text":
         return [{ sessionUpdate: "agent_thought_chunk", messageId, content: { type: "text", text: event.text } }];
       case "tool_call_start":
       case "tool_call":
@@ -99,6 +100,9 @@ export class SessionUpdates {
         return [{ sessionUpdate: "plan", entries: event.entries }];
       case "commands.updated":
         return [commandsUpdate(event.commands)];
+      case "usage.updated":
+        return event.context === undefined ? [] : [{ sessionUpdate: "usage_update", ...event.context }];
+      case "agent.notice":
       case "agent.starting":
       case "agent.retrying":
       case "context.restored":
@@ -146,6 +150,10 @@ function metaOf(event: DurableEvent, isLast: boolean): Record<string, unknown> {
   if ("turnId" in event && event.turnId !== undefined) meta.turnId = event.turnId;
   if (event.type === "turn_started" || event.type === "steered") meta.userId = event.userId;
   if (event.type === "turn_started" && event.clientTurnId !== undefined) meta.clientTurnId = event.clientTurnId;
-  if (["agent.starting", "agent.retrying", "context.restored", "files_skipped"].includes(event.type)) meta.notice = event.type;
+  if (["agent.starting", "agent.notice", "agent.retrying", "context.restored", "files_skipped"].includes(event.type))
+    meta.notice = event.type;
+  if ("parentToolCallId" in event && event.parentToolCallId !== undefined) {
+    meta.parentToolCallId = toolCallIdOf(event.turnId, event.parentToolCallId);
+  }
   return { ...meta };
 }

@@ -32,6 +32,7 @@ function event<Type extends DurableEvent["type"]>(
 const duringTurn = fc.oneof(
   { weight: 5, arbitrary: event("text_delta", { text: word }, { messageId: fc.constantFrom("m1", "m2") }) },
   event("text_delta", { text: word, media: fc.constant({ mimeType: "image/png", data: "" }) }),
+  event("subagent.text", { parentToolCallId: toolCallId, kind: fc.constantFrom("message", "thought"), text: word }),
   event("thinking.start"),
   { weight: 3, arbitrary: event("thinking.progress", { text: word }) },
   event("thinking.complete", { text: word }),
@@ -53,7 +54,11 @@ const duringTurn = fc.oneof(
   event("question_answered", { requestId, dismissed: fc.boolean(), userId: word }),
   event("steered", { content: word, userId: word }),
   event("plan.updated", { entries: fc.constant([]) }),
-  event("usage.updated", { inputTokens: fc.nat(9), outputTokens: fc.nat(9) }, { cost, creditsSpent: fc.constant("1") }),
+  event(
+    "usage.updated",
+    { inputTokens: fc.nat(9), outputTokens: fc.nat(9) },
+    { cost, creditsSpent: fc.constant("1"), context: fc.record({ used: fc.nat(9), size: fc.constant(9) }) },
+  ),
   event("file_changed", { path: word, iteration: fc.nat(9), change: fc.constantFrom("created", "modified", "deleted") }),
   event("commands.updated", { commands: fc.constant([]) }),
   event("settings.updated", { modes: fc.constant(null), options: fc.constant([]) }, { userId: word }),

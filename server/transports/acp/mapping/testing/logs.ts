@@ -39,6 +39,10 @@ function about(event: DurableEvent, id: string, isHosted: boolean): DurableEvent
   const ids: Record<string, string> = { toolCallId: id, requestId: id, terminalId };
   const named = Object.fromEntries(Object.entries(event).map(([name, value]) => [name, ids[name] ?? value])) as unknown as DurableEvent;
   if (named.type === "tool_call" && named.locations !== undefined) return { ...named, locations: named.locations.map(countedFromOne) };
+  if (named.type === "usage.updated" && named.context !== undefined) {
+    // The generator ignores minimum values.
+    return { ...named, context: { used: Math.abs(named.context.used), size: Math.max(1, named.context.size) } };
+  }
   if (named.type !== "tool_result" || named.content === undefined) return named;
   return { ...named, content: named.content.map((item) => (item.type === "terminal" ? { ...item, terminalId } : item)) };
 }

@@ -6,6 +6,7 @@ from typing import Literal, Mapping, TypeAlias, Union
 from .types import (
     Ack,
     ActivitySynced,
+    AgentNotice,
     AgentRetrying,
     AgentStarting,
     ApprovalResolved,
@@ -57,6 +58,7 @@ from .types import (
     SettingsUpdated,
     StateSnapshot,
     Steered,
+    SubagentText,
     TerminalComplete,
     TerminalStream,
     TextDelta,
@@ -173,6 +175,8 @@ EventType: TypeAlias = Literal[
     "agent.retrying",
     "agent.starting",
     "context.restored",
+    "subagent.text",
+    "agent.notice",
     "history",
     "events",
     "file_list",
@@ -231,6 +235,8 @@ DurableEventType: TypeAlias = Literal[
     "agent.retrying",
     "agent.starting",
     "context.restored",
+    "subagent.text",
+    "agent.notice",
 ]
 """The `type` of a durable event."""
 
@@ -291,6 +297,8 @@ ServerEvent: TypeAlias = Union[
     AgentRetrying,
     AgentStarting,
     ContextRestored,
+    SubagentText,
+    AgentNotice,
     History,
     Events,
     FileList,
@@ -343,6 +351,8 @@ TurnEvent: TypeAlias = Union[
     AgentRetrying,
     AgentStarting,
     ContextRestored,
+    SubagentText,
+    AgentNotice,
 ]
 """An event that can belong to a turn."""
 

@@ -707,6 +707,25 @@ class AgentCommand(TypedDict):
     """Description of the text that the command expects after its name."""
 
 
+class AgentNotice(TypedDict):
+    """The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
+    A notice from outside of a turn is sent in the next turn.
+    """
+
+    type: Literal["agent.notice"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    severity: Literal["info", "warning", "error"]
+    """Importance of the notice. An `error` does not end the turn."""
+    title: str
+    """Summary in plain text."""
+    description: NotRequired[str]
+    """Details or advice in plain text."""
+
+
 class AgentPage(TypedDict):
     """A page of the agent catalogue, sorted by agent type."""
 
@@ -2048,6 +2067,15 @@ class ContextRestored(TypedDict):
     """Reason why the agent did not reopen its former session, or why the conversation is lost."""
 
 
+class ContextSize(TypedDict):
+    """Size of the conversation that an agent's model reads, in tokens."""
+
+    used: Count
+    """Tokens in the context after the latest request to the model. Decreases when the agent compacts the conversation."""
+    size: int
+    """Tokens that the context can hold."""
+
+
 class RepositoryReference(TypedDict):
     """A repository that a session begins with."""
 
@@ -2424,6 +2452,10 @@ class ToolCallStart(TypedDict):
     title: NotRequired[str]
     """Human-readable title of the tool call."""
     kind: NotRequired[ToolKind]
+    parentToolCallId: NotRequired[ToolCallId]
+    """Tool call that started the sub-agent which makes this call. Absent for calls of the agent itself. If the sub-agent works in the
+    background, that tool call may have ended, also in an earlier turn.
+    """
 
 
 class ToolCallDelta(TypedDict):
@@ -2693,6 +2725,8 @@ class UsageUpdated(TypedDict):
     """Usage so far by model, as in `TurnUsage`. Absent if the agent does not report it."""
     cost: NotRequired[Cost]
     """Cost so far. Absent if the agent reports none."""
+    context: NotRequired[ContextSize]
+    """Current size of the agent's context. Absent if the agent does not report it."""
     creditsReserved: NotRequired[Decimal]
     """Credits reserved for the turn. Absent if the turn is not charged."""
     creditsSpent: NotRequired[Decimal]
@@ -2801,6 +2835,23 @@ class FilesSkipped(TypedDict):
     reason: SkippedReason
 
 
+class SubagentText(TypedDict):
+    """A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it."""
+
+    type: Literal["subagent.text"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    parentToolCallId: ToolCallId
+    """Tool call that started the sub-agent, as in `tool_call_start`."""
+    kind: Literal["message", "thought"]
+    """`message` for text that the sub-agent writes, `thought` for its reasoning."""
+    text: str
+    """Text to append to the sub-agent's message or reasoning."""
+
+
 class FileRestored(TypedDict):
     """A user restored a file to an earlier version, by itself or with the whole session. See `session_rewound`."""
 
@@ -2881,6 +2932,8 @@ DurableEvent: TypeAlias = Union[
     AgentRetrying,
     QueueUpdated,
     FilesSkipped,
+    SubagentText,
+    AgentNotice,
     ContextRestored,
     FileRestored,
     SessionRewound,
@@ -5707,6 +5760,10 @@ class StateSnapshot(TypedDict):
     """Turns that wait for other turns to end, in the order in which they will run. `queue.updated` and `turn_queued` report changes."""
     settings: AgentSettings
     """Latest settings of the agent, also while it is not running. `settings.updated` and `commands.updated` report changes."""
+    context: NotRequired[ContextSize]
+    """Latest size of the agent's context, also while it is not running. `usage.updated` reports changes. Absent if the agent has reported
+    none, or turns were rewound since.
+    """
     participants: Count
     """Number of clients that have joined the session, including this one."""
 

@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import { ScriptedAgents } from "../../../server/agents/testing/scripted-agents.ts";
+import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
+import { useBrowser } from "../../testing/browser.ts";
+import { findingsInBothThemes } from "./accessibility.ts";
+import { openConsole } from "./console-page.ts";
+
+test("a session shows the work of a sub-agent, a notice, the size of the context and the agent's title", async () => {
+  const agents = new ScriptedAgents();
+  const gateway = await startTestGateway({ catalogue: agents.catalogue });
+  const client = await gateway.connect();
+  const sessionId = await client.createSession("scripted");
+  await client.request({ type: "run_turn", sessionId, text: "Why does the login fail?" }, "ack");
+  const { output, complete } = await agents.next();
+  const parentToolCallId = "task";
+  output.emit({ type: "tool_call_start", toolCallId: "task", toolName: "Agent", title: "Explore the login", kind: "think" });
+  output.emit({ type: "tool_call_start", toolCallId: "read", toolName: "Read", title: "Read login.ts", kind: "read", parentToolCallId });
+  output.emit({ type: "tool_result", toolCallId: "read", output: "…" });
+  output.emit({ type: "subagent.text", parentToolCallId, kind: "message", text: "The cookie expires at once." });
+  output.emit({ type: "tool_result", toolCallId: "task", output: null });
+  output.emit({ type: "agent.notice", severity: "warning", title: "The usage limit is near.", description: "It resets at noon." });
+  output.text("The cookie is the cause.");
+  output.emit({ type: "usage.updated", inputTokens: 90_000, outputTokens: 400, context: { used: 50_000, size: 200_000 } });
+  agents.context?.titleChanged?.("Login repair");
+  complete();
+
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${sessionId}`);
+  await page.getByRole("heading", { name: "Login repair", level: 1 }).waitFor();
+  await page.getByText("50,000 of 200,000 tokens").waitFor();
+  await page.getByText("The usage limit is near: It resets at noon.").waitFor();
+  expect(await page.locator(".subagent").innerText()).toMatch(/^Read login\.ts\s+The cookie expires at once\.$/);
+  expect(await findingsInBothThemes(page)).toEqual([]);
+});

@@ -1,0 +1,50 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/** Size of the conversation that an agent's model reads, in tokens. */
+model ContextSize {
+  /** Tokens in the context after the latest request to the model. Decreases when the agent compacts the conversation. */
+  used: Count;
+
+  /** Tokens that the context can hold. */
+  @minValue(1)
+  size: safeint;
+}
+
+/** A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it. */
+@event
+@durable
+@chapter("Tools")
+model SubagentText {
+  ...TurnEvent<"subagent.text">;
+
+  /** Tool call that started the sub-agent, as in `tool_call_start`. */
+  parentToolCallId: ToolCallId;
+
+  /** `message` for text that the sub-agent writes, `thought` for its reasoning. */
+  kind: "message" | "thought";
+
+  /** Text to append to the sub-agent's message or reasoning. */
+  text: string;
+}
+
+/**
+ * The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
+ * A notice from outside of a turn is sent in the next turn.
+ */
+@event
+@durable
+@chapter("Turns")
+model AgentNotice {
+  ...TurnEvent<"agent.notice">;
+
+  /** Importance of the notice. An `error` does not end the turn. */
+  severity: "info" | "warning" | "error";
+
+  /** Summary in plain text. */
+  title: string;
+
+  /** Details or advice in plain text. */
+  description?: string;
+}

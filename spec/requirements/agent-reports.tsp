@@ -1,0 +1,22 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/** Reports of an agent beside its answer. */
+@requirements("gateway-v2")
+enum AgentReportRules {
+  /**
+   * A tool call of a sub-agent has `parentToolCallId` in its `tool_call_start`. The text of a sub-agent arrives as `subagent.text`, and is
+   * part of neither `text_delta` nor `finalText`.
+   */
+  `WS-REPORT-1`,
+
+  /** If the agent reports the size of its context, `usage.updated` and a later `state_snapshot` contain it as `context`. */
+  `WS-REPORT-2`,
+
+  /** A notice of the agent arrives as `agent.notice`, and is not part of `finalText`. */
+  `WS-REPORT-3`,
+
+  /** A title that the agent reports in a session without a name becomes its name. It never replaces a name that a user has set. */
+  `WS-REPORT-4`,
+}
