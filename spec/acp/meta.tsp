@@ -104,6 +104,7 @@ union AcpNotice {
   agentNotice: "agent.notice",
   contextRestored: "context.restored",
   filesSkipped: "files_skipped",
+  mcpServerFailed: "mcp_server.failed",
 }
 
 /**

@@ -93,6 +93,9 @@ model HostedAgent {
   /** Whether the turn is being stopped. */
   isStopping: boolean;
 
+  /** True if the agent has to be started again before the next turn, because its MCP servers have changed. */
+  isOutdated?: boolean;
+
   /** Number of times that users have steered the turn. */
   steered: safeint;
 

@@ -135,6 +135,9 @@ model AcpAgent {
   /** Command-line arguments. */
   args?: string[];
 
+  /** MCP servers of all sessions, by `McpServerName`. A relative `command` starts from the gateway's working directory. */
+  mcpServers?: Record<McpServerConfig>;
+
   /**
    * Environment variables to set for the program. From the gateway's own environment it inherits only `PATH`, `HOME`,
    * `LANG`, `TERM`, `TMPDIR`, `USER`, `SHELL` and the variables named in `passEnv`.
@@ -183,6 +186,18 @@ alias ModelFields = {
    * Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else
    * to `modelContext`.
    */
+
+  @maxItems(3)
+  tools?: ("files" | "run" | "mcp")[];
+
+  /** MCP servers of all sessions, by `McpServerName`. A relative `command` starts from the gateway's working directory. */
+  mcpServers?: Record<McpServerConfig>;
+
+  /** Instructions for the model, in addition to those of the gateway. */
+  @maxLength(10000)
+  instructions?: string;
+
+  /** Maximum number of tokens that the model can process in one request. Defaults to `modelContext`. */
   @minValue(2000)
   @maxValue(100000000)
   contextTokens?: safeint;

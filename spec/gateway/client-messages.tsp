@@ -104,6 +104,8 @@ model CreateSession {
   /** Custom data of the client. The gateway only stores it. */
   @maxJsonBytes(16384)
   metadata?: Record<unknown>;
+
+  ...NewSessionMcpServers;
 }
 
 /** Renames a session. */

@@ -633,6 +633,7 @@ union DurableEvent {
   SubagentText,
   AgentNotice,
   ContextRestored,
+  McpServerFailed,
   FileRestored,
   SessionRewound,
 }

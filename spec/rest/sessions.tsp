@@ -49,6 +49,8 @@ model NewSession {
   /** Custom data of the client. The gateway only stores it. */
   @Protocol.maxJsonBytes(16384)
   metadata?: Record<unknown>;
+
+  ...NewSessionMcpServers;
 }
 
 /** Request body for changing a session. Omitted fields stay unchanged. */

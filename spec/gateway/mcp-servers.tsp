@@ -1,0 +1,72 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/** Name of an MCP server. Agents use it as the prefix of the server's tools. */
+@minLength(1)
+@maxLength(64)
+@pattern("^[A-Za-z0-9][A-Za-z0-9_-]*$")
+scalar McpServerName extends string;
+
+/** Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events. */
+union McpTransport {
+  "stdio",
+  "http",
+  "sse",
+}
+
+/** An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned. */
+@maxLength(16384)
+scalar McpServerValue extends string;
+
+/** Configuration of a server of the Model Context Protocol. It has either `command` or `url`. */
+model McpServerConfig {
+  /** Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`. */
+  @minLength(1)
+  @maxLength(4096)
+  command?: string;
+
+  /** Command-line arguments. Only with `command`. */
+  @maxItems(200)
+  args?: McpServerValue[];
+
+  /** Environment variables of the program, by name. Only with `command`. */
+  env?: Record<McpServerValue>;
+
+  /** HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`. */
+  @minLength(1)
+  @maxLength(4096)
+  url?: string;
+
+  /** HTTP headers of each request, by name. Only with `url`. */
+  headers?: Record<McpServerValue>;
+
+  /** Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`. */
+  type?: McpTransport;
+}
+
+/** Field that gives MCP servers to a new session. */
+model NewSessionMcpServers {
+  /**
+   * MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
+   * `INVALID_MESSAGE` if the agent cannot use one of them.
+   */
+  mcpServers?: Record<McpServerConfig>;
+}
+
+/**
+ * An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. The next
+ * start of the agent tries the server again.
+ */
+@event
+@durable
+@chapter("Turns")
+model McpServerFailed {
+  ...TurnEvent<"mcp_server.failed">;
+
+  /** Name of the server. */
+  name: string;
+
+  /** Cause of the failure. */
+  reason: ErrorMessage;
+}

@@ -1,0 +1,114 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+@OpenAPI.tagMetadata("MCP servers", #{ description: "Servers of the Model Context Protocol, whose tools agents can use.", `x-position`: 45 })
+namespace Diminuendo;
+
+/** An MCP server, without the parts of its configuration that may be secret. */
+model McpServer {
+  name: McpServerName;
+  type: McpTransport;
+
+  /**
+   * Level at which the server is set: `catalogue` in the agents file, `agent` for all of the tenant's sessions with an agent, `session` for
+   * one session. A server replaces one of the same name from an earlier level.
+   */
+  source: "catalogue" | "agent" | "session";
+
+  /** Program of the server, without its arguments. Absent if the server has a URL. */
+  command?: string;
+
+  /** Scheme, host and port of the server's URL. Absent if the server is a program. */
+  origin?: string;
+
+  /** Names of the server's environment variables or headers. */
+  secretNames: string[];
+}
+
+/** A page of MCP servers, by name. */
+model McpServerPage is Page<McpServer>;
+
+/** Data of the journal's entries about MCP servers. Their subject is `sessions/{sessionId}` or `agents/{agentType}`. */
+@journalEntries
+model McpServerEntries {
+  /** An MCP server was added or replaced. */
+  `mcp_server.changed`: {
+    name: McpServerName;
+  };
+
+  /** An MCP server was removed. */
+  `mcp_server.deleted`: {
+    name: McpServerName;
+  };
+}
+
+@route("/api/v1/sessions/{sessionId}/mcp-servers")
+@tag("MCP servers")
+interface SessionMcpServers {
+  /** Lists the MCP servers of a session, including those of its agent. */
+  @get
+  @permission(Permission.sessionRead)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND)
+  list(@path sessionId: SessionId, ...PageRequest): McpServerPage | Problem;
+
+  /**
+   * Adds or replaces an MCP server of a session. A running agent is shut down after its turn, and starts with the server for the next one.
+   * Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+   */
+  @put
+  @route("/{name}")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.AGENT_NOT_FOUND)
+  write(@path sessionId: SessionId, @path name: McpServerName, @body body: McpServerConfig): McpServer | Problem;
+
+  /** Removes an MCP server of a session. A running agent is shut down after its turn. Fails with `NOT_FOUND` for a server of the agent. */
+  @delete
+  @route("/{name}")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND)
+  delete(@path sessionId: SessionId, @path name: McpServerName): Deleted | Problem;
+}
+
+@route("/api/v1/agents/{agentType}/mcp-servers")
+@tag("MCP servers")
+interface AgentMcpServers {
+  /** Lists the MCP servers that all of the tenant's sessions with an agent have. */
+  @get
+  @permission(Permission.sessionRead)
+  @raises(ErrorCode.AGENT_NOT_FOUND)
+  list(@path agentType: AgentType, ...PageRequest): McpServerPage | Problem;
+
+  /**
+   * Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start. Also requires
+   * the permission `session:write`. Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+   */
+  @put
+  @route("/{name}")
+  @permission(Permission.configManage)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND)
+  write(@path agentType: AgentType, @path name: McpServerName, @body body: McpServerConfig): McpServer | Problem;
+
+  /** Removes an MCP server of an agent. Running agents keep it until they end. Fails with `NOT_FOUND` for a server of the agents file. */
+  @delete
+  @route("/{name}")
+  @permission(Permission.configManage)
+  @raises(ErrorCode.NOT_FOUND)
+  delete(@path agentType: AgentType, @path name: McpServerName): Deleted | Problem;
+}
+
+/** MCP servers of sessions and agents. */
+@requirements("rest-v2")
+enum McpServerRules {
+  /**
+   * The MCP servers of a session include those of its agent, and a fork has the servers of its original. No response contains their
+   * arguments, the values of their variables and headers, or the path of their URL.
+   */
+  `REST-MCP-1`,
+
+  /** If an MCP server does not start, the turn runs without it, and `mcp_server.failed` names the server. */
+  `REST-MCP-2`,
+}
