@@ -1,6 +1,6 @@
 import { type McpServer, methods } from "@agentclientprotocol/sdk";
 import { expect, test } from "vitest";
-import { checkMcpAddresses } from "./mcp-addresses.ts";
+import { checkMcpAddresses } from "../../agents/mcp/mcp-addresses.ts";
 import { CWD, refusal, scriptedSession } from "./testing/acp-gateway.ts";
 
 const at = (url: string): McpServer => ({ type: "http", name: "tools", url, headers: [] });

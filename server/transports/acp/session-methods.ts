@@ -19,6 +19,7 @@ import type { AcpSessionMeta } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { checkMcpAddresses } from "../../agents/mcp/mcp-addresses.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { canonicalId, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
@@ -34,7 +35,6 @@ import { AcpSession, type OpenOptions, type OpenResult } from "./acp-session.ts"
 import { isAbsoluteFolder } from "./mapping/client-folder.ts";
 import { commandsUpdate } from "./mapping/commands.ts";
 import { configOptions, modeState } from "./mapping/settings.ts";
-import { checkMcpAddresses } from "./mcp-addresses.ts";
 import { newSessionMeta, resumeMeta } from "./meta.ts";
 import { toSessionInfo } from "./session-info.ts";
 

@@ -3,12 +3,12 @@ import type { CallToolResult, Tool as McpTool } from "@modelcontextprotocol/clie
 import { isRecord } from "../../../core/util/is-record.ts";
 import { textOfContent, toolContent } from "../../acp/content-blocks.ts";
 import { keepLargeMedia } from "../../acp/media.ts";
+import { McpConnection, type McpServerPlace } from "../../mcp/mcp-connection.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import type { ToolDescription, ToolImage } from "../tool-set.ts";
 import type { ToolSource } from "../tools/agent-tools.ts";
 import { startOf, withNote } from "../tools/result-text.ts";
 import { type Tool, type ToolAction, ToolFailure, type ToolOutcome, type ToolRun } from "../tools/tool.ts";
-import { McpConnection, type McpServerPlace } from "./mcp-connection.ts";
 import { toolNames } from "./tool-names.ts";
 
 export interface McpToolsOptions extends McpServerPlace {

@@ -1,5 +1,5 @@
 import { type JSONRPCMessage, ReadBuffer, serializeMessage, type Transport } from "@modelcontextprotocol/client";
-import { ProcessGroup } from "../../process/process-group.ts";
+import { ProcessGroup } from "../process/process-group.ts";
 
 type Command = Parameters<typeof ProcessGroup.start>[0];
 

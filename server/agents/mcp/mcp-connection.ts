@@ -7,9 +7,9 @@ import {
   StreamableHTTPClientTransport,
   type Transport,
 } from "@modelcontextprotocol/client";
-import { waitAtMost } from "../../../../packages/async/timeout.ts";
-import { restrictedStreamingFetch } from "../../../core/security/restricted-fetch.ts";
-import type { Environment } from "../../process/process-environment.ts";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
+import { restrictedStreamingFetch } from "../../core/security/restricted-fetch.ts";
+import type { Environment } from "../process/process-environment.ts";
 import { ProcessTransport } from "./process-transport.ts";
 
 /** Maximum time in ms until a server is ready. `npx` may have to download it first. */
