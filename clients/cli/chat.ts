@@ -7,6 +7,7 @@ import { defaultAgent } from "./default-agent.ts";
 import { failureOf } from "./failure.ts";
 import { heading } from "./listings.ts";
 import { connectionOf } from "./logins.ts";
+import { readMcpConfig } from "./mcp-config.ts";
 import { type ChatOptions, readOptions } from "./options.ts";
 import { styleOf } from "./output.ts";
 import { Terminal } from "./terminal.ts";
@@ -65,6 +66,7 @@ async function enter(client: DiminuendoClient, options: ChatOptions): Promise<Jo
     ...(name === null ? {} : { name }),
     ...(repository === null ? {} : { repository }),
     ...(settings === undefined ? {} : { settings }),
+    ...readMcpConfig(options.mcpConfig),
   });
   return client.join(session.id);
 }

@@ -8,6 +8,7 @@ const FILES = await Promise.all([
   import("./commands/login.ts"),
   import("./commands/search.ts"),
   import("./commands/agents.ts"),
+  import("./commands/mcp.ts"),
   import("./commands/sessions.ts"),
   import("./commands/projects.ts"),
   import("./commands/files.ts"),

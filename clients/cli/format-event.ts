@@ -115,6 +115,8 @@ function linesOf(event: SessionItem, { activeTurn: turn, context }: Pick<Session
       const title = style(NOTICE_COLORS[event.severity], `! ${harmless(event.title)}`);
       return [title, ...(event.description === undefined ? [] : fewLines(event.description, RESULT_LINES))].join("\n  ");
     }
+    case "mcp_server.failed":
+      return style("yellow", `The MCP server ${oneLine(event.name, TITLE_LENGTH)} is not available. ${harmless(event.reason)}`);
     case "context.restored":
       return contextLine(event, style);
     case "sandbox.provisioning":

@@ -3,8 +3,9 @@ import { readSettings, SETTING_OPTIONS } from "./agent-settings.ts";
 import type { Options } from "./arguments.ts";
 import type { OptionValues } from "./command-line.ts";
 import { defaultAgent } from "./default-agent.ts";
+import { readMcpConfig } from "./mcp-config.ts";
 import { readRepository } from "./repository.ts";
-import { REPOSITORY_OPTION } from "./shared-options.ts";
+import { MCP_CONFIG_OPTION, REPOSITORY_OPTION } from "./shared-options.ts";
 
 /** Options that describe a new session. */
 export const NEW_SESSION_OPTIONS = {
@@ -17,6 +18,7 @@ export const NEW_SESSION_OPTIONS = {
   project: { type: "string", value: "ID", about: "project of the new session, whose agent, settings and repository are the defaults" },
   repository: REPOSITORY_OPTION,
   ...SETTING_OPTIONS,
+  ...MCP_CONFIG_OPTION,
 } as const satisfies Options;
 
 /** Returns the request for the session that the options describe. @throws UsageError */
@@ -24,6 +26,7 @@ export async function newSession(rest: RestClient, options: OptionValues<typeof 
   const { name, project: projectId, repository } = options;
   return {
     ...readSettings(options),
+    ...readMcpConfig(options["mcp-config"]),
     ...(name === undefined ? {} : { name }),
     ...(projectId === undefined ? {} : { projectId }),
     ...(repository === undefined ? {} : { repository: readRepository(repository) }),

@@ -17,6 +17,8 @@ export interface ChatOptions {
   repository: RepositoryReference | null;
   /** Mode and options to give the agent; absent for none. */
   settings?: SettingValues;
+  /** Path of the file with the MCP servers of a new session. */
+  mcpConfig: string | undefined;
 }
 
 /**
@@ -31,6 +33,9 @@ export function readOptions(args: readonly string[], env: Readonly<Record<string
   if (values.session !== undefined && [values.agent, values.name, values.repository].some((value) => value !== undefined)) {
     throw new UsageError("--agent, --name and --repository apply only to new sessions. Omit them with --session.");
   }
+  if (values.session !== undefined && values["mcp-config"] !== undefined) {
+    throw new UsageError("--mcp-config applies only to new sessions. Use: diminuendo mcp add");
+  }
   return {
     ...gatewayOf(values, env),
     sessionId: values.session ?? null,
@@ -38,5 +43,6 @@ export function readOptions(args: readonly string[], env: Readonly<Record<string
     name: values.name ?? null,
     repository: values.repository === undefined ? null : readRepository(values.repository),
     ...readSettings(values),
+    mcpConfig: values["mcp-config"],
   };
 }

@@ -18,6 +18,10 @@ export const REPOSITORY_OPTION = {
   about: "repository of GitHub that the new session begins with, optionally with a branch or tag",
 } as const;
 
+export const MCP_CONFIG_OPTION = {
+  "mcp-config": { type: "string", value: "FILE", about: "JSON file with the mcpServers of the new session, such as .mcp.json" },
+} as const satisfies Options;
+
 export const OUTPUT_OPTION = {
   output: { type: "string", short: "o", value: "FILE", about: "write to this file instead of standard output" },
 } as const satisfies Options;

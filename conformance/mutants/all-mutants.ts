@@ -12,6 +12,7 @@ import { GATEWAY_LIST_MUTANTS } from "./gateway-list-mutants.ts";
 import { IDENTITY_MUTANTS } from "./identity-mutants.ts";
 import { JOB_MUTANTS } from "./job-mutants.ts";
 import { JOURNAL_MUTANTS } from "./journal-mutants.ts";
+import { MCP_MUTANTS } from "./mcp-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 import { NETWORK_MUTANTS } from "./network-mutants.ts";
 import { NOTIFICATION_MUTANTS } from "./notification-mutants.ts";
@@ -38,6 +39,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...AGENT_START_MUTANTS,
   ...TURN_SNAPSHOT_MUTANTS,
   ...AGENT_REPORT_MUTANTS,
+  ...MCP_MUTANTS,
   ...FILE_VERSION_MUTANTS,
   ...ACTIVITY_MUTANTS,
   ...UPLOAD_MUTANTS,

@@ -15,6 +15,8 @@ export declare const SessionSettingsUpdate_body: Validator;
 export declare const FilesSign_body: Validator;
 export declare const AgentSignInsStart_body: Validator;
 export declare const AgentSignInsSendCode_body: Validator;
+export declare const SessionMcpServersWrite_body: Validator;
+export declare const AgentMcpServersWrite_body: Validator;
 export declare const MeUpdatePreferences_body: Validator;
 export declare const MeWriteDevice_body: Validator;
 export declare const NotificationsReplace_body: Validator;

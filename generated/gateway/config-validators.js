@@ -1315,7 +1315,7 @@ export const AcpUpdateMeta = validate25;
 const schema53 = {"description":"Context of a `session/update` that was caused by an event of the log, sent as its `_meta`.","type":"object","properties":{"seq":{"description":"Sequence number of the event. Pass it as `afterSeq` to a later `session/resume`. If an event causes several updates, only\nthe last one contains it.","$ref":"spec://protocol/#/$defs/Seq"},"turnId":{"description":"Turn that the event belongs to.","$ref":"spec://protocol/#/$defs/TurnId"},"userId":{"description":"User who wrote the message. Only in a `user_message_chunk`.","$ref":"spec://protocol/#/$defs/UserId"},"clientTurnId":{"description":"The `clientTurnId` of the turn. Only in the `user_message_chunk` that starts the turn. A client that reconnects can\nrecognise its own prompt by it.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"notice":{"description":"Event that the gateway reports with this update. Only in an `agent_thought_chunk` that the gateway wrote, not the agent.\n`session/load` does not replay such updates.","$ref":"spec://protocol/#/$defs/AcpNotice"},"parentToolCallId":{"description":"Tool call that started the sub-agent from which the update comes. Only in the `tool_call` of a sub-agent, and in an\n`agent_thought_chunk` with its text or reasoning.","type":"string"}},"required":[],"$id":"spec://export/AcpUpdateMeta"};
 const schema54 = {"description":"Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.","type":"integer","minimum":1};
 const schema56 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
-const schema58 = {"description":"Events that the gateway reports to editors as text, because the Agent Client Protocol has no update for them. They are\ndescribed with the events of `/ws`.","anyOf":[{"type":"string"},{"type":"string","const":"agent.starting"},{"type":"string","const":"agent.retrying"},{"type":"string","const":"agent.notice"},{"type":"string","const":"context.restored"},{"type":"string","const":"files_skipped"}]};
+const schema58 = {"description":"Events that the gateway reports to editors as text, because the Agent Client Protocol has no update for them. They are\ndescribed with the events of `/ws`.","anyOf":[{"type":"string"},{"type":"string","const":"agent.starting"},{"type":"string","const":"agent.retrying"},{"type":"string","const":"agent.notice"},{"type":"string","const":"context.restored"},{"type":"string","const":"files_skipped"},{"type":"string","const":"mcp_server.failed"}]};
 
 function validate25(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AcpUpdateMeta" */;
@@ -1564,18 +1564,43 @@ errors++;
 }
 var _valid0 = _errs26 === errors;
 valid6 = valid6 || _valid0;
+if(!valid6){
+const _errs28 = errors;
+if(typeof data4 !== "string"){
+const err11 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/6/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err11];
+}
+else {
+vErrors.push(err11);
+}
+errors++;
+}
+if("mcp_server.failed" !== data4){
+const err12 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/6/const",keyword:"const",params:{allowedValue: "mcp_server.failed"},message:"must be equal to constant"};
+if(vErrors === null){
+vErrors = [err12];
+}
+else {
+vErrors.push(err12);
+}
+errors++;
+}
+var _valid0 = _errs28 === errors;
+valid6 = valid6 || _valid0;
+}
 }
 }
 }
 }
 }
 if(!valid6){
-const err11 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err13 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
-vErrors = [err11];
+vErrors = [err13];
 }
 else {
-vErrors.push(err11);
+vErrors.push(err13);
 }
 errors++;
 validate25.errors = vErrors;
@@ -1599,12 +1624,12 @@ var valid0 = true;
 }
 if(valid0){
 if(data.parentToolCallId !== undefined){
-const _errs28 = errors;
+const _errs30 = errors;
 if(typeof data.parentToolCallId !== "string"){
 validate25.errors = [{instancePath:instancePath+"/parentToolCallId",schemaPath:"#/properties/parentToolCallId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
@@ -2432,7 +2457,223 @@ validate28.errors = vErrors;
 return errors === 0;
 }
 
-const schema79 = {"description":"An agent program that speaks the Agent Client Protocol on standard input and output.","type":"object","properties":{"runtime":{"type":"string","const":"acp"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"command":{"description":"Program to run: a path, or a name to look up in `PATH`.","type":"string","minLength":1},"args":{"description":"Command-line arguments.","type":"array","items":{"type":"string"}},"env":{"description":"Environment variables to set for the program. From the gateway's own environment it inherits only `PATH`, `HOME`,\n`LANG`, `TERM`, `TMPDIR`, `USER`, `SHELL` and the variables named in `passEnv`.","type":"object","additionalProperties":{"type":"string"}},"passEnv":{"description":"Names of further environment variables to pass on from the gateway, for example the key of a model provider.","type":"array","items":{"type":"string"}},"backgroundMs":{"description":"Maximum time in milliseconds by which background work, such as a running command, delays the shutdown after `idleMs`. Defaults to\n`agentBackground`.","type":"integer","minimum":0,"maximum":604800000},"authMethod":{"description":"ID of the authentication method to use if the agent requires authentication.","type":"string"}},"required":["runtime","command"]};
+const schema79 = {"description":"An agent program that speaks the Agent Client Protocol on standard input and output.","type":"object","properties":{"runtime":{"type":"string","const":"acp"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"command":{"description":"Program to run: a path, or a name to look up in `PATH`.","type":"string","minLength":1},"args":{"description":"Command-line arguments.","type":"array","items":{"type":"string"}},"mcpServers":{"description":"MCP servers of all sessions, by `McpServerName`. A relative `command` starts from the gateway's working directory.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"env":{"description":"Environment variables to set for the program. From the gateway's own environment it inherits only `PATH`, `HOME`,\n`LANG`, `TERM`, `TMPDIR`, `USER`, `SHELL` and the variables named in `passEnv`.","type":"object","additionalProperties":{"type":"string"}},"passEnv":{"description":"Names of further environment variables to pass on from the gateway, for example the key of a model provider.","type":"array","items":{"type":"string"}},"backgroundMs":{"description":"Maximum time in milliseconds by which background work, such as a running command, delays the shutdown after `idleMs`. Defaults to\n`agentBackground`.","type":"integer","minimum":0,"maximum":604800000},"authMethod":{"description":"ID of the authentication method to use if the agent requires authentication.","type":"string"}},"required":["runtime","command"]};
+const schema81 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[]};
+const schema82 = {"description":"An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.","type":"string","maxLength":16384};
+const schema85 = {"description":"Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events.","type":"string","enum":["stdio","http","sse"]};
+
+function validate38(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.command !== undefined){
+let data0 = data.command;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 4096 && func2(data0) > 4096){
+validate38.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate38.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate38.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.args !== undefined){
+let data1 = data.args;
+const _errs3 = errors;
+if(errors === _errs3){
+if(Array.isArray(data1)){
+if(data1.length > 200){
+validate38.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
+return false;
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs5 = errors;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 16384 && func2(data2) > 16384){
+validate38.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate38.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid1 = _errs5 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+validate38.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.env !== undefined){
+let data3 = data.env;
+const _errs8 = errors;
+if(errors === _errs8){
+if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
+for(const key0 in data3){
+let data4 = data3[key0];
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 16384 && func2(data4) > 16384){
+validate38.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate38.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid3 = _errs11 === errors;
+if(!valid3){
+break;
+}
+}
+}
+else {
+validate38.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.url !== undefined){
+let data5 = data.url;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data5 === "string"){
+if(data5.length > 4096 && func2(data5) > 4096){
+validate38.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data5.length < 1){
+validate38.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate38.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.headers !== undefined){
+let data6 = data.headers;
+const _errs16 = errors;
+if(errors === _errs16){
+if(data6 && typeof data6 == "object" && !Array.isArray(data6)){
+for(const key1 in data6){
+let data7 = data6[key1];
+const _errs19 = errors;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data7 === "string"){
+if(data7.length > 16384 && func2(data7) > 16384){
+validate38.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate38.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid5 = _errs19 === errors;
+if(!valid5){
+break;
+}
+}
+}
+else {
+validate38.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.type !== undefined){
+let data8 = data.type;
+const _errs22 = errors;
+if(typeof data8 !== "string"){
+validate38.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data8 === "stdio") || (data8 === "http")) || (data8 === "sse"))){
+validate38.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema85.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate38.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate38.errors = vErrors;
+return errors === 0;
+}
+
 
 function validate35(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2771,16 +3012,16 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.env !== undefined){
-let data16 = data.env;
+if(data.mcpServers !== undefined){
+let data16 = data.mcpServers;
 const _errs32 = errors;
 if(errors === _errs32){
 if(data16 && typeof data16 == "object" && !Array.isArray(data16)){
 for(const key0 in data16){
 const _errs35 = errors;
-if(typeof data16[key0] !== "string"){
-validate35.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/env/additionalProperties/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
+if(!(validate38(data16[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data16,parentDataProperty:key0,rootData}))){
+vErrors = vErrors === null ? validate38.errors : vErrors.concat(validate38.errors);
+errors = vErrors.length;
 }
 var valid4 = _errs35 === errors;
 if(!valid4){
@@ -2789,7 +3030,7 @@ break;
 }
 }
 else {
-validate35.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate35.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -2799,17 +3040,15 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.passEnv !== undefined){
-let data18 = data.passEnv;
-const _errs37 = errors;
-if(errors === _errs37){
-if(Array.isArray(data18)){
-var valid5 = true;
-const len2 = data18.length;
-for(let i2=0; i2<len2; i2++){
+if(data.env !== undefined){
+let data18 = data.env;
+const _errs36 = errors;
+if(errors === _errs36){
+if(data18 && typeof data18 == "object" && !Array.isArray(data18)){
+for(const key1 in data18){
 const _errs39 = errors;
-if(typeof data18[i2] !== "string"){
-validate35.errors = [{instancePath:instancePath+"/passEnv/" + i2,schemaPath:"#/properties/passEnv/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(typeof data18[key1] !== "string"){
+validate35.errors = [{instancePath:instancePath+"/env/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/env/additionalProperties/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid5 = _errs39 === errors;
@@ -2819,35 +3058,38 @@ break;
 }
 }
 else {
-validate35.errors = [{instancePath:instancePath+"/passEnv",schemaPath:"#/properties/passEnv/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate35.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs37 === errors;
+var valid0 = _errs36 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.backgroundMs !== undefined){
-let data20 = data.backgroundMs;
+if(data.passEnv !== undefined){
+let data20 = data.passEnv;
 const _errs41 = errors;
-if(!(((typeof data20 == "number") && (!(data20 % 1) && !isNaN(data20))) && (isFinite(data20)))){
-validate35.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+if(errors === _errs41){
+if(Array.isArray(data20)){
+var valid6 = true;
+const len2 = data20.length;
+for(let i2=0; i2<len2; i2++){
+const _errs43 = errors;
+if(typeof data20[i2] !== "string"){
+validate35.errors = [{instancePath:instancePath+"/passEnv/" + i2,schemaPath:"#/properties/passEnv/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(errors === _errs41){
-if((typeof data20 == "number") && (isFinite(data20))){
-if(data20 > 604800000 || isNaN(data20)){
-validate35.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 604800000},message:"must be <= 604800000"}];
-return false;
+var valid6 = _errs43 === errors;
+if(!valid6){
+break;
+}
+}
 }
 else {
-if(data20 < 0 || isNaN(data20)){
-validate35.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate35.errors = [{instancePath:instancePath+"/passEnv",schemaPath:"#/properties/passEnv/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
-}
-}
 }
 }
 var valid0 = _errs41 === errors;
@@ -2856,16 +3098,44 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.backgroundMs !== undefined){
+let data22 = data.backgroundMs;
+const _errs45 = errors;
+if(!(((typeof data22 == "number") && (!(data22 % 1) && !isNaN(data22))) && (isFinite(data22)))){
+validate35.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs45){
+if((typeof data22 == "number") && (isFinite(data22))){
+if(data22 > 604800000 || isNaN(data22)){
+validate35.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 604800000},message:"must be <= 604800000"}];
+return false;
+}
+else {
+if(data22 < 0 || isNaN(data22)){
+validate35.errors = [{instancePath:instancePath+"/backgroundMs",schemaPath:"#/properties/backgroundMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs45 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.authMethod !== undefined){
-const _errs43 = errors;
+const _errs47 = errors;
 if(typeof data.authMethod !== "string"){
 validate35.errors = [{instancePath:instancePath+"/authMethod",schemaPath:"#/properties/authMethod/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid0 = _errs43 === errors;
+var valid0 = _errs47 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -2895,19 +3165,19 @@ validate35.errors = vErrors;
 return errors === 0;
 }
 
-const schema81 = {"description":"An agent that the gateway runs itself, with a language model behind an HTTP endpoint.","type":"object","properties":{"runtime":{"type":"string","const":"ensemble"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"api":{"description":"Provider or protocol of the endpoint. `openai` is chat completions, which most servers offer; OpenAI's own address receives requests\nto its Responses API instead. `openai-responses` is the Responses API, or chat completions if the server lacks it. `ensemble` is an\nEnsemble gateway.","type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"description":"Base URL of the endpoint, for example `http://127.0.0.1:11434/v1`. Required for `azure`. Defaults to the provider's own address, or to\nthe usual port on `127.0.0.1` for `ollama`, `llama.cpp` and `ensemble`.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"description":"Name of the model, as the endpoint knows it.","type":"string","minLength":1,"maxLength":200},"deployment":{"description":"Name of the model's deployment, for `azure` only. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else\nto `modelContext`.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the\nendpoint.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"description":"Models that a session can choose instead of `model`, by its option `model`. Their prices are in `pricing.models`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"description":"Name of the endpoint's key: a credential of the session's tenant, else an environment variable of the gateway. Without it no key is\nsent.","type":"string","maxLength":200,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"},"headers":{"description":"Further HTTP headers of each request, by name.","type":"object","additionalProperties":{"type":"string"}},"secretHeaders":{"description":"Further HTTP headers whose values are secret. Each names a credential of the session's tenant, else a variable of the gateway.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"description":"Tools of the agent: `files` lists, reads and changes the files of the workspace, `run` runs commands, `mcp` has the tools of the\nsession's MCP servers. Defaults to all of them. With an empty list, the agent only converses.","type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"description":"Instructions for the model, in addition to those of the gateway.","type":"string","maxLength":10000},"namesSessions":{"description":"Whether the model also names the sessions of agents that have no model here. It then receives the first prompt and answer of those\nsessions.","type":"boolean","default":false}},"required":["runtime","api","model"]};
-const schema83 = {"description":"Amount of reasoning that a model does before it answers.","type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
+const schema86 = {"description":"An agent that the gateway runs itself, with a language model behind an HTTP endpoint.","type":"object","properties":{"runtime":{"type":"string","const":"ensemble"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"api":{"description":"Provider or protocol of the endpoint. `openai` is chat completions, which most servers offer; OpenAI's own address receives requests\nto its Responses API instead. `openai-responses` is the Responses API, or chat completions if the server lacks it. `ensemble` is an\nEnsemble gateway.","type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"description":"Base URL of the endpoint, for example `http://127.0.0.1:11434/v1`. Required for `azure`. Defaults to the provider's own address, or to\nthe usual port on `127.0.0.1` for `ollama`, `llama.cpp` and `ensemble`.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"description":"Name of the model, as the endpoint knows it.","type":"string","minLength":1,"maxLength":200},"deployment":{"description":"Name of the model's deployment, for `azure` only. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else\nto `modelContext`.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the\nendpoint.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"description":"Models that a session can choose instead of `model`, by its option `model`. Their prices are in `pricing.models`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"description":"Name of the endpoint's key: a credential of the session's tenant, else an environment variable of the gateway. Without it no key is\nsent.","type":"string","maxLength":200,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"},"headers":{"description":"Further HTTP headers of each request, by name.","type":"object","additionalProperties":{"type":"string"}},"secretHeaders":{"description":"Further HTTP headers whose values are secret. Each names a credential of the session's tenant, else a variable of the gateway.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"description":"Tools of the agent: `files` lists, reads and changes the files of the workspace, `run` runs commands, `mcp` has the tools of the\nsession's MCP servers. Defaults to all of them. With an empty list, the agent only converses.","type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"mcpServers":{"description":"MCP servers of all sessions, by `McpServerName`. A relative `command` starts from the gateway's working directory.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"instructions":{"description":"Instructions for the model, in addition to those of the gateway.","type":"string","maxLength":10000},"namesSessions":{"description":"Whether the model also names the sessions of agents that have no model here. It then receives the first prompt and answer of those\nsessions.","type":"boolean","default":false}},"required":["runtime","api","model"]};
+const schema88 = {"description":"Amount of reasoning that a model does before it answers.","type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
 const pattern30 = new RegExp("^https?://[^\\s/?#@]+(/[^\\s?#]*)?$");
-const schema84 = {"description":"A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry.","type":"object","properties":{"model":{"description":"Name of the model, as the endpoint knows it.","type":"string","minLength":1,"maxLength":200},"deployment":{"description":"Name of the model's deployment, for `azure` only. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else\nto `modelContext`.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the\nendpoint.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"title":{"description":"Display name. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200}},"required":["model"]};
+const schema89 = {"description":"A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry.","type":"object","properties":{"model":{"description":"Name of the model, as the endpoint knows it.","type":"string","minLength":1,"maxLength":200},"deployment":{"description":"Name of the model's deployment, for `azure` only. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200},"contextTokens":{"description":"Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else\nto `modelContext`.","type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"description":"Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the\nendpoint.","type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"description":"Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected.","$ref":"spec://protocol/#/$defs/ReasoningEffort"},"title":{"description":"Display name. Defaults to the name of the model.","type":"string","minLength":1,"maxLength":200}},"required":["model"]};
 
-function validate41(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate43(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.model === undefined) && (missing0 = "model")){
-validate41.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate43.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -2917,18 +3187,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate41.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate43.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate41.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate43.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate41.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate43.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -2944,18 +3214,18 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(typeof data1 === "string"){
 if(data1.length > 200 && func2(data1) > 200){
-validate41.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate43.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate41.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate43.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate41.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate43.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -2969,18 +3239,18 @@ if(data.contextTokens !== undefined){
 let data2 = data.contextTokens;
 const _errs5 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate41.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate43.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs5){
 if((typeof data2 == "number") && (isFinite(data2))){
 if(data2 > 100000000 || isNaN(data2)){
-validate41.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000000},message:"must be <= 100000000"}];
+validate43.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000000},message:"must be <= 100000000"}];
 return false;
 }
 else {
 if(data2 < 2000 || isNaN(data2)){
-validate41.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 2000},message:"must be >= 2000"}];
+validate43.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 2000},message:"must be >= 2000"}];
 return false;
 }
 }
@@ -2996,18 +3266,18 @@ if(data.outputTokens !== undefined){
 let data3 = data.outputTokens;
 const _errs7 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate41.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate43.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs7){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 10000000 || isNaN(data3)){
-validate41.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10000000},message:"must be <= 10000000"}];
+validate43.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10000000},message:"must be <= 10000000"}];
 return false;
 }
 else {
 if(data3 < 1 || isNaN(data3)){
-validate41.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate43.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -3023,11 +3293,11 @@ if(data.reasoningEffort !== undefined){
 let data4 = data.reasoningEffort;
 const _errs9 = errors;
 if(typeof data4 !== "string"){
-validate41.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate43.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((data4 === "none") || (data4 === "minimal")) || (data4 === "low")) || (data4 === "medium")) || (data4 === "high")) || (data4 === "xhigh")) || (data4 === "max"))){
-validate41.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/enum",keyword:"enum",params:{allowedValues: schema83.enum},message:"must be equal to one of the allowed values"}];
+validate43.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/enum",keyword:"enum",params:{allowedValues: schema88.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs9 === errors;
@@ -3042,18 +3312,18 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
 if(data5.length > 200 && func2(data5) > 200){
-validate41.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate43.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data5.length < 1){
-validate41.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate43.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate41.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate43.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3070,16 +3340,16 @@ var valid0 = true;
 }
 }
 else {
-validate41.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate43.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate41.errors = vErrors;
+validate43.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate38(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate40(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -3095,7 +3365,7 @@ data.namesSessions = false;
 }
 let missing0;
 if((((data.runtime === undefined) && (missing0 = "runtime")) || ((data.api === undefined) && (missing0 = "api"))) || ((data.model === undefined) && (missing0 = "model"))){
-validate38.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate40.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -3103,11 +3373,11 @@ if(data.runtime !== undefined){
 let data0 = data.runtime;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate38.errors = [{instancePath:instancePath+"/runtime",schemaPath:"#/properties/runtime/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/runtime",schemaPath:"#/properties/runtime/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("ensemble" !== data0){
-validate38.errors = [{instancePath:instancePath+"/runtime",schemaPath:"#/properties/runtime/const",keyword:"const",params:{allowedValue: "ensemble"},message:"must be equal to constant"}];
+validate40.errors = [{instancePath:instancePath+"/runtime",schemaPath:"#/properties/runtime/const",keyword:"const",params:{allowedValue: "ensemble"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -3122,18 +3392,18 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(typeof data1 === "string"){
 if(data1.length > 200 && func2(data1) > 200){
-validate38.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate40.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate38.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate40.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3149,12 +3419,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data2 === "string"){
 if(data2.length > 1000 && func2(data2) > 1000){
-validate38.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
+validate40.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
 return false;
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3168,18 +3438,18 @@ if(data.startMs !== undefined){
 let data3 = data.startMs;
 const _errs7 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate38.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate40.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs7){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 86400000 || isNaN(data3)){
-validate38.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
+validate40.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
 return false;
 }
 else {
 if(data3 < 1000 || isNaN(data3)){
-validate38.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+validate40.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
 return false;
 }
 }
@@ -3195,18 +3465,18 @@ if(data.silenceMs !== undefined){
 let data4 = data.silenceMs;
 const _errs9 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate38.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate40.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs9){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 86400000 || isNaN(data4)){
-validate38.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
+validate40.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
 return false;
 }
 else {
 if(data4 < 1000 || isNaN(data4)){
-validate38.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+validate40.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
 return false;
 }
 }
@@ -3222,18 +3492,18 @@ if(data.idleMs !== undefined){
 let data5 = data.idleMs;
 const _errs11 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-validate38.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate40.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs11){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 86400000 || isNaN(data5)){
-validate38.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
+validate40.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
 return false;
 }
 else {
 if(data5 < 1000 || isNaN(data5)){
-validate38.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+validate40.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
 return false;
 }
 }
@@ -3251,24 +3521,24 @@ const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data6 === "string"){
 if(data6.length > 200 && func2(data6) > 200){
-validate38.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate40.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data6.length < 1){
-validate38.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate40.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
 if(!pattern12.test(data6)){
-validate38.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$\""}];
+validate40.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3316,24 +3586,24 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data10 === "string"){
 if(data10.length > 100 && func2(data10) > 100){
-validate38.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate40.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data10.length < 1){
-validate38.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate40.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
 if(!pattern25.test(data10)){
-validate38.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
+validate40.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3344,7 +3614,7 @@ break;
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/properties/credentials/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate40.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/properties/credentials/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -3356,14 +3626,14 @@ var valid0 = true;
 if(valid0){
 const _errs22 = errors;
 if(typeof data.default !== "boolean"){
-validate38.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate40.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs22 === errors;
 if(valid0){
 const _errs24 = errors;
 if(typeof data.outlivesGateway !== "boolean"){
-validate38.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate40.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs24 === errors;
@@ -3372,11 +3642,11 @@ if(data.api !== undefined){
 let data13 = data.api;
 const _errs26 = errors;
 if(typeof data13 !== "string"){
-validate38.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((((data13 === "ensemble") || (data13 === "openai")) || (data13 === "openai-responses")) || (data13 === "anthropic")) || (data13 === "gemini")) || (data13 === "azure")) || (data13 === "openrouter")) || (data13 === "ollama")) || (data13 === "llama.cpp"))){
-validate38.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema81.properties.api.enum},message:"must be equal to one of the allowed values"}];
+validate40.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema86.properties.api.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs26 === errors;
@@ -3391,18 +3661,18 @@ const _errs28 = errors;
 if(errors === _errs28){
 if(typeof data14 === "string"){
 if(data14.length > 2000 && func2(data14) > 2000){
-validate38.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate40.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(!pattern30.test(data14)){
-validate38.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$\""}];
+validate40.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$\""}];
 return false;
 }
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3418,18 +3688,18 @@ const _errs30 = errors;
 if(errors === _errs30){
 if(typeof data15 === "string"){
 if(data15.length > 200 && func2(data15) > 200){
-validate38.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate40.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data15.length < 1){
-validate38.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate40.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/model",schemaPath:"#/properties/model/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3445,18 +3715,18 @@ const _errs32 = errors;
 if(errors === _errs32){
 if(typeof data16 === "string"){
 if(data16.length > 200 && func2(data16) > 200){
-validate38.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate40.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data16.length < 1){
-validate38.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate40.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/deployment",schemaPath:"#/properties/deployment/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3470,18 +3740,18 @@ if(data.contextTokens !== undefined){
 let data17 = data.contextTokens;
 const _errs34 = errors;
 if(!(((typeof data17 == "number") && (!(data17 % 1) && !isNaN(data17))) && (isFinite(data17)))){
-validate38.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate40.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs34){
 if((typeof data17 == "number") && (isFinite(data17))){
 if(data17 > 100000000 || isNaN(data17)){
-validate38.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000000},message:"must be <= 100000000"}];
+validate40.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000000},message:"must be <= 100000000"}];
 return false;
 }
 else {
 if(data17 < 2000 || isNaN(data17)){
-validate38.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 2000},message:"must be >= 2000"}];
+validate40.errors = [{instancePath:instancePath+"/contextTokens",schemaPath:"#/properties/contextTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 2000},message:"must be >= 2000"}];
 return false;
 }
 }
@@ -3497,18 +3767,18 @@ if(data.outputTokens !== undefined){
 let data18 = data.outputTokens;
 const _errs36 = errors;
 if(!(((typeof data18 == "number") && (!(data18 % 1) && !isNaN(data18))) && (isFinite(data18)))){
-validate38.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate40.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs36){
 if((typeof data18 == "number") && (isFinite(data18))){
 if(data18 > 10000000 || isNaN(data18)){
-validate38.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10000000},message:"must be <= 10000000"}];
+validate40.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10000000},message:"must be <= 10000000"}];
 return false;
 }
 else {
 if(data18 < 1 || isNaN(data18)){
-validate38.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate40.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"#/properties/outputTokens/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -3524,11 +3794,11 @@ if(data.reasoningEffort !== undefined){
 let data19 = data.reasoningEffort;
 const _errs38 = errors;
 if(typeof data19 !== "string"){
-validate38.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((data19 === "none") || (data19 === "minimal")) || (data19 === "low")) || (data19 === "medium")) || (data19 === "high")) || (data19 === "xhigh")) || (data19 === "max"))){
-validate38.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/enum",keyword:"enum",params:{allowedValues: schema83.enum},message:"must be equal to one of the allowed values"}];
+validate40.errors = [{instancePath:instancePath+"/reasoningEffort",schemaPath:"spec://protocol/#/$defs/ReasoningEffort/enum",keyword:"enum",params:{allowedValues: schema88.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs38 === errors;
@@ -3543,7 +3813,7 @@ const _errs41 = errors;
 if(errors === _errs41){
 if(Array.isArray(data20)){
 if(data20.length > 100){
-validate38.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properties/models/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+validate40.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properties/models/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
@@ -3551,8 +3821,8 @@ var valid4 = true;
 const len1 = data20.length;
 for(let i1=0; i1<len1; i1++){
 const _errs43 = errors;
-if(!(validate41(data20[i1], {instancePath:instancePath+"/models/" + i1,parentData:data20,parentDataProperty:i1,rootData}))){
-vErrors = vErrors === null ? validate41.errors : vErrors.concat(validate41.errors);
+if(!(validate43(data20[i1], {instancePath:instancePath+"/models/" + i1,parentData:data20,parentDataProperty:i1,rootData}))){
+vErrors = vErrors === null ? validate43.errors : vErrors.concat(validate43.errors);
 errors = vErrors.length;
 }
 var valid4 = _errs43 === errors;
@@ -3563,7 +3833,7 @@ break;
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properties/models/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate40.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properties/models/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -3579,18 +3849,18 @@ const _errs44 = errors;
 if(errors === _errs44){
 if(typeof data22 === "string"){
 if(data22.length > 200 && func2(data22) > 200){
-validate38.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate40.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(!pattern25.test(data22)){
-validate38.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
+validate40.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3608,7 +3878,7 @@ if(data23 && typeof data23 == "object" && !Array.isArray(data23)){
 for(const key0 in data23){
 const _errs49 = errors;
 if(typeof data23[key0] !== "string"){
-validate38.errors = [{instancePath:instancePath+"/headers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/headers/additionalProperties/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/headers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/headers/additionalProperties/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid5 = _errs49 === errors;
@@ -3618,7 +3888,7 @@ break;
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate40.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -3640,24 +3910,24 @@ const _errs55 = errors;
 if(errors === _errs55){
 if(typeof data26 === "string"){
 if(data26.length > 100 && func2(data26) > 100){
-validate38.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate40.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data26.length < 1){
-validate38.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate40.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
 if(!pattern25.test(data26)){
-validate38.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
+validate40.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/secretHeaders/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3668,7 +3938,7 @@ break;
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/secretHeaders",schemaPath:"#/properties/secretHeaders/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate40.errors = [{instancePath:instancePath+"/secretHeaders",schemaPath:"#/properties/secretHeaders/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -3684,7 +3954,7 @@ const _errs57 = errors;
 if(errors === _errs57){
 if(Array.isArray(data27)){
 if(data27.length > 3){
-validate38.errors = [{instancePath:instancePath+"/tools",schemaPath:"#/properties/tools/maxItems",keyword:"maxItems",params:{limit: 3},message:"must NOT have more than 3 items"}];
+validate40.errors = [{instancePath:instancePath+"/tools",schemaPath:"#/properties/tools/maxItems",keyword:"maxItems",params:{limit: 3},message:"must NOT have more than 3 items"}];
 return false;
 }
 else {
@@ -3694,11 +3964,11 @@ for(let i2=0; i2<len2; i2++){
 let data28 = data27[i2];
 const _errs59 = errors;
 if(typeof data28 !== "string"){
-validate38.errors = [{instancePath:instancePath+"/tools/" + i2,schemaPath:"#/properties/tools/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/tools/" + i2,schemaPath:"#/properties/tools/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data28 === "files") || (data28 === "run")) || (data28 === "mcp"))){
-validate38.errors = [{instancePath:instancePath+"/tools/" + i2,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema81.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
+validate40.errors = [{instancePath:instancePath+"/tools/" + i2,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema86.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid8 = _errs59 === errors;
@@ -3709,7 +3979,7 @@ break;
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/tools",schemaPath:"#/properties/tools/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate40.errors = [{instancePath:instancePath+"/tools",schemaPath:"#/properties/tools/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -3719,18 +3989,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.instructions !== undefined){
-let data29 = data.instructions;
+if(data.mcpServers !== undefined){
+let data29 = data.mcpServers;
 const _errs61 = errors;
 if(errors === _errs61){
-if(typeof data29 === "string"){
-if(data29.length > 10000 && func2(data29) > 10000){
-validate38.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
-return false;
+if(data29 && typeof data29 == "object" && !Array.isArray(data29)){
+for(const key2 in data29){
+const _errs64 = errors;
+if(!(validate38(data29[key2], {instancePath:instancePath+"/mcpServers/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data29,parentDataProperty:key2,rootData}))){
+vErrors = vErrors === null ? validate38.errors : vErrors.concat(validate38.errors);
+errors = vErrors.length;
+}
+var valid9 = _errs64 === errors;
+if(!valid9){
+break;
+}
 }
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -3740,12 +4017,34 @@ else {
 var valid0 = true;
 }
 if(valid0){
-const _errs63 = errors;
-if(typeof data.namesSessions !== "boolean"){
-validate38.errors = [{instancePath:instancePath+"/namesSessions",schemaPath:"#/properties/namesSessions/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+if(data.instructions !== undefined){
+let data31 = data.instructions;
+const _errs65 = errors;
+if(errors === _errs65){
+if(typeof data31 === "string"){
+if(data31.length > 10000 && func2(data31) > 10000){
+validate40.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
 return false;
 }
-var valid0 = _errs63 === errors;
+}
+else {
+validate40.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs65 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs67 = errors;
+if(typeof data.namesSessions !== "boolean"){
+validate40.errors = [{instancePath:instancePath+"/namesSessions",schemaPath:"#/properties/namesSessions/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs67 === errors;
+}
 }
 }
 }
@@ -3774,17 +4073,17 @@ var valid0 = _errs63 === errors;
 }
 }
 else {
-validate38.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate40.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate38.errors = vErrors;
+validate40.errors = vErrors;
 return errors === 0;
 }
 
-const schema87 = {"description":"An agent that runs on the Podium at `PODIUM_URL`.","type":"object","properties":{"runtime":{"type":"string","const":"podium"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"agent":{"description":"Name of the agent on Podium, or ID of one of its deployments, for example `coder:2.1.0@4f0a`.","type":"string","minLength":1,"maxLength":300},"config":{"description":"Configuration of the agent, for example its model.","type":"object","additionalProperties":true}},"required":["runtime","agent"]};
+const schema92 = {"description":"An agent that runs on the Podium at `PODIUM_URL`.","type":"object","properties":{"runtime":{"type":"string","const":"podium"},"title":{"description":"Display name. Defaults to the agent type.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Description shown to users.","type":"string","maxLength":1000},"startMs":{"description":"Maximum time in milliseconds until the agent is ready for its first prompt. Defaults to `agentStartTimeout`.\nIncludes the download of a program that is fetched when it is first used.","type":"integer","minimum":1000,"maximum":86400000},"silenceMs":{"description":"Maximum time in milliseconds without any output during a turn. Defaults to `agentSilence`. Time spent waiting for a\nuser does not count.","type":"integer","minimum":1000,"maximum":86400000},"idleMs":{"description":"Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`.","type":"integer","minimum":1000,"maximum":86400000},"skillsFolder":{"description":"Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and\nGemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.","type":"string","minLength":1,"maxLength":200,"pattern":"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$"},"settings":{"description":"Mode, model and other options of sessions for which neither a user nor a project has chosen them.","$ref":"spec://protocol/#/$defs/SettingValues"},"pricing":{"description":"Price of the agent's turns. Without it they are free.","$ref":"spec://protocol/#/$defs/AgentPricing"},"credentials":{"description":"Names of credentials of the session's tenant that the agent receives as environment variables. It cannot start if one of them is\nmissing.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"default":{"description":"True if `session/new` on `/acp` uses this agent when the client names none. If several entries are marked, the\nfirst one is used.","type":"boolean","default":false},"outlivesGateway":{"description":"Whether a running turn continues when the gateway is killed or replaced. The agent then runs in its own process,\nthe agent host, and the next gateway continues with it.","type":"boolean","default":true},"agent":{"description":"Name of the agent on Podium, or ID of one of its deployments, for example `coder:2.1.0@4f0a`.","type":"string","minLength":1,"maxLength":300},"config":{"description":"Configuration of the agent, for example its model.","type":"object","additionalProperties":true}},"required":["runtime","agent"]};
 
-function validate43(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -3797,7 +4096,7 @@ data.outlivesGateway = true;
 }
 let missing0;
 if(((data.runtime === undefined) && (missing0 = "runtime")) || ((data.agent === undefined) && (missing0 = "agent"))){
-validate43.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate46.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -3805,11 +4104,11 @@ if(data.runtime !== undefined){
 let data0 = data.runtime;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate43.errors = [{instancePath:instancePath+"/runtime",schemaPath:"#/properties/runtime/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate46.errors = [{instancePath:instancePath+"/runtime",schemaPath:"#/properties/runtime/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("podium" !== data0){
-validate43.errors = [{instancePath:instancePath+"/runtime",schemaPath:"#/properties/runtime/const",keyword:"const",params:{allowedValue: "podium"},message:"must be equal to constant"}];
+validate46.errors = [{instancePath:instancePath+"/runtime",schemaPath:"#/properties/runtime/const",keyword:"const",params:{allowedValue: "podium"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -3824,18 +4123,18 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(typeof data1 === "string"){
 if(data1.length > 200 && func2(data1) > 200){
-validate43.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate46.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate43.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate46.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate43.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate46.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3851,12 +4150,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data2 === "string"){
 if(data2.length > 1000 && func2(data2) > 1000){
-validate43.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
+validate46.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
 return false;
 }
 }
 else {
-validate43.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate46.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3870,18 +4169,18 @@ if(data.startMs !== undefined){
 let data3 = data.startMs;
 const _errs7 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate43.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate46.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs7){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 86400000 || isNaN(data3)){
-validate43.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
+validate46.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
 return false;
 }
 else {
 if(data3 < 1000 || isNaN(data3)){
-validate43.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+validate46.errors = [{instancePath:instancePath+"/startMs",schemaPath:"#/properties/startMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
 return false;
 }
 }
@@ -3897,18 +4196,18 @@ if(data.silenceMs !== undefined){
 let data4 = data.silenceMs;
 const _errs9 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate43.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate46.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs9){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 86400000 || isNaN(data4)){
-validate43.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
+validate46.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
 return false;
 }
 else {
 if(data4 < 1000 || isNaN(data4)){
-validate43.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+validate46.errors = [{instancePath:instancePath+"/silenceMs",schemaPath:"#/properties/silenceMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
 return false;
 }
 }
@@ -3924,18 +4223,18 @@ if(data.idleMs !== undefined){
 let data5 = data.idleMs;
 const _errs11 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-validate43.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate46.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs11){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 86400000 || isNaN(data5)){
-validate43.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
+validate46.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/maximum",keyword:"maximum",params:{comparison: "<=", limit: 86400000},message:"must be <= 86400000"}];
 return false;
 }
 else {
 if(data5 < 1000 || isNaN(data5)){
-validate43.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+validate46.errors = [{instancePath:instancePath+"/idleMs",schemaPath:"#/properties/idleMs/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
 return false;
 }
 }
@@ -3953,24 +4252,24 @@ const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data6 === "string"){
 if(data6.length > 200 && func2(data6) > 200){
-validate43.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate46.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data6.length < 1){
-validate43.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate46.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
 if(!pattern12.test(data6)){
-validate43.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$\""}];
+validate46.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\.?[A-Za-z0-9_][A-Za-z0-9._-]*(/\\.?[A-Za-z0-9_][A-Za-z0-9._-]*)*$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate43.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate46.errors = [{instancePath:instancePath+"/skillsFolder",schemaPath:"#/properties/skillsFolder/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4018,24 +4317,24 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data10 === "string"){
 if(data10.length > 100 && func2(data10) > 100){
-validate43.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate46.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data10.length < 1){
-validate43.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate46.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
 if(!pattern25.test(data10)){
-validate43.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
+validate46.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate43.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate46.errors = [{instancePath:instancePath+"/credentials/" + i0,schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4046,7 +4345,7 @@ break;
 }
 }
 else {
-validate43.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/properties/credentials/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate46.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/properties/credentials/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -4058,14 +4357,14 @@ var valid0 = true;
 if(valid0){
 const _errs22 = errors;
 if(typeof data.default !== "boolean"){
-validate43.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate46.errors = [{instancePath:instancePath+"/default",schemaPath:"#/properties/default/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs22 === errors;
 if(valid0){
 const _errs24 = errors;
 if(typeof data.outlivesGateway !== "boolean"){
-validate43.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate46.errors = [{instancePath:instancePath+"/outlivesGateway",schemaPath:"#/properties/outlivesGateway/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs24 === errors;
@@ -4076,18 +4375,18 @@ const _errs26 = errors;
 if(errors === _errs26){
 if(typeof data13 === "string"){
 if(data13.length > 300 && func2(data13) > 300){
-validate43.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/properties/agent/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 300 characters"}];
+validate46.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/properties/agent/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 300 characters"}];
 return false;
 }
 else {
 if(data13.length < 1){
-validate43.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/properties/agent/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate46.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/properties/agent/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate43.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/properties/agent/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate46.errors = [{instancePath:instancePath+"/agent",schemaPath:"#/properties/agent/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4104,7 +4403,7 @@ if(errors === _errs28){
 if(data14 && typeof data14 == "object" && !Array.isArray(data14)){
 }
 else {
-validate43.errors = [{instancePath:instancePath+"/config",schemaPath:"#/properties/config/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate46.errors = [{instancePath:instancePath+"/config",schemaPath:"#/properties/config/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -4129,11 +4428,11 @@ var valid0 = true;
 }
 }
 else {
-validate43.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate46.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate43.errors = vErrors;
+validate46.errors = vErrors;
 return errors === 0;
 }
 
@@ -4177,14 +4476,14 @@ errors = vErrors.length;
 }
 }
 else if(tag0 === "ensemble"){
-if(!(validate38(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate38.errors : vErrors.concat(validate38.errors);
+if(!(validate40(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate40.errors : vErrors.concat(validate40.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "podium"){
-if(!(validate43(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate43.errors : vErrors.concat(validate43.errors);
+if(!(validate46(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate46.errors : vErrors.concat(validate46.errors);
 errors = vErrors.length;
 }
 }
@@ -4237,20 +4536,20 @@ validate26.errors = vErrors;
 return errors === 0;
 }
 
-export const FromAgentHost = validate51;
-const schema89 = {"description":"Messages of an agent host to its gateway.","type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"}],"$id":"spec://export/FromAgentHost"};
-const schema106 = {"description":"Services that agents of the host need. Sent whenever they change.","type":"object","properties":{"type":{"type":"string","const":"health"},"unavailable":{"description":"Base URLs of the services whose last requests have failed.","type":"array","items":{"type":"string"}}},"required":["type","unavailable"]};
-const schema90 = {"description":"First message on each connection.","type":"object","properties":{"type":{"type":"string","const":"hello"},"protocol":{"description":"Version of these messages. A gateway that knows another one ends the host.","type":"integer"},"agents":{"description":"Agents that wait for a gateway.","type":"array","items":{"$ref":"spec://protocol/#/$defs/HostedAgent"}}},"required":["type","protocol","agents"]};
-const schema91 = {"description":"An agent that waits for a gateway.","type":"object","properties":{"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The last turn that the agent was given; null if there was none.","anyOf":[{"$ref":"spec://protocol/#/$defs/TurnId"},{"type":"null"}]},"isRunning":{"description":"False if the agent has ended, and only its last reports are left. Hosts of earlier versions leave it out.","type":"boolean"},"isStopping":{"description":"Whether the turn is being stopped.","type":"boolean"},"steered":{"description":"Number of times that users have steered the turn.","type":"integer"},"asking":{"description":"IDs of its questions and permission requests that have no answer.","type":"array","items":{"type":"string"}}},"required":["sessionId","turnId","isStopping","steered","asking"]};
+export const FromAgentHost = validate54;
+const schema94 = {"description":"Messages of an agent host to its gateway.","type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"}],"$id":"spec://export/FromAgentHost"};
+const schema111 = {"description":"Services that agents of the host need. Sent whenever they change.","type":"object","properties":{"type":{"type":"string","const":"health"},"unavailable":{"description":"Base URLs of the services whose last requests have failed.","type":"array","items":{"type":"string"}}},"required":["type","unavailable"]};
+const schema95 = {"description":"First message on each connection.","type":"object","properties":{"type":{"type":"string","const":"hello"},"protocol":{"description":"Version of these messages. A gateway that knows another one ends the host.","type":"integer"},"agents":{"description":"Agents that wait for a gateway.","type":"array","items":{"$ref":"spec://protocol/#/$defs/HostedAgent"}}},"required":["type","protocol","agents"]};
+const schema96 = {"description":"An agent that waits for a gateway.","type":"object","properties":{"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The last turn that the agent was given; null if there was none.","anyOf":[{"$ref":"spec://protocol/#/$defs/TurnId"},{"type":"null"}]},"isRunning":{"description":"False if the agent has ended, and only its last reports are left. Hosts of earlier versions leave it out.","type":"boolean"},"isStopping":{"description":"Whether the turn is being stopped.","type":"boolean"},"isOutdated":{"description":"True if the agent has to be started again before the next turn, because its MCP servers have changed.","type":"boolean"},"steered":{"description":"Number of times that users have steered the turn.","type":"integer"},"asking":{"description":"IDs of its questions and permission requests that have no answer.","type":"array","items":{"type":"string"}}},"required":["sessionId","turnId","isStopping","steered","asking"]};
 
-function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate56(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.turnId === undefined) && (missing0 = "turnId"))) || ((data.isStopping === undefined) && (missing0 = "isStopping"))) || ((data.steered === undefined) && (missing0 = "steered"))) || ((data.asking === undefined) && (missing0 = "asking"))){
-validate53.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate56.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -4264,12 +4563,12 @@ func3(data0, data, "sessionId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
-validate53.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate56.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate53.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate56.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4339,7 +4638,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate53.errors = vErrors;
+validate56.errors = vErrors;
 return false;
 }
 else {
@@ -4362,7 +4661,7 @@ if(valid0){
 if(data.isRunning !== undefined){
 const _errs11 = errors;
 if(typeof data.isRunning !== "boolean"){
-validate53.errors = [{instancePath:instancePath+"/isRunning",schemaPath:"#/properties/isRunning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate56.errors = [{instancePath:instancePath+"/isRunning",schemaPath:"#/properties/isRunning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs11 === errors;
@@ -4374,7 +4673,7 @@ if(valid0){
 if(data.isStopping !== undefined){
 const _errs13 = errors;
 if(typeof data.isStopping !== "boolean"){
-validate53.errors = [{instancePath:instancePath+"/isStopping",schemaPath:"#/properties/isStopping/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate56.errors = [{instancePath:instancePath+"/isStopping",schemaPath:"#/properties/isStopping/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs13 === errors;
@@ -4383,11 +4682,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.steered !== undefined){
-let data4 = data.steered;
+if(data.isOutdated !== undefined){
 const _errs15 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate53.errors = [{instancePath:instancePath+"/steered",schemaPath:"#/properties/steered/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+if(typeof data.isOutdated !== "boolean"){
+validate56.errors = [{instancePath:instancePath+"/isOutdated",schemaPath:"#/properties/isOutdated/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -4396,31 +4694,44 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.asking !== undefined){
-let data5 = data.asking;
+if(data.steered !== undefined){
+let data5 = data.steered;
 const _errs17 = errors;
-if(errors === _errs17){
-if(Array.isArray(data5)){
-var valid4 = true;
-const len0 = data5.length;
-for(let i0=0; i0<len0; i0++){
-const _errs19 = errors;
-if(typeof data5[i0] !== "string"){
-validate53.errors = [{instancePath:instancePath+"/asking/" + i0,schemaPath:"#/properties/asking/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+validate56.errors = [{instancePath:instancePath+"/steered",schemaPath:"#/properties/steered/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-var valid4 = _errs19 === errors;
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.asking !== undefined){
+let data6 = data.asking;
+const _errs19 = errors;
+if(errors === _errs19){
+if(Array.isArray(data6)){
+var valid4 = true;
+const len0 = data6.length;
+for(let i0=0; i0<len0; i0++){
+const _errs21 = errors;
+if(typeof data6[i0] !== "string"){
+validate56.errors = [{instancePath:instancePath+"/asking/" + i0,schemaPath:"#/properties/asking/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid4 = _errs21 === errors;
 if(!valid4){
 break;
 }
 }
 }
 else {
-validate53.errors = [{instancePath:instancePath+"/asking",schemaPath:"#/properties/asking/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate56.errors = [{instancePath:instancePath+"/asking",schemaPath:"#/properties/asking/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-var valid0 = _errs17 === errors;
+var valid0 = _errs19 === errors;
 }
 else {
 var valid0 = true;
@@ -4432,24 +4743,25 @@ var valid0 = true;
 }
 }
 }
+}
 else {
-validate53.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate56.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate53.errors = vErrors;
+validate56.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.protocol === undefined) && (missing0 = "protocol"))) || ((data.agents === undefined) && (missing0 = "agents"))){
-validate52.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate55.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -4457,11 +4769,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate52.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate55.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("hello" !== data0){
-validate52.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "hello"},message:"must be equal to constant"}];
+validate55.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "hello"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -4474,7 +4786,7 @@ if(data.protocol !== undefined){
 let data1 = data.protocol;
 const _errs3 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-validate52.errors = [{instancePath:instancePath+"/protocol",schemaPath:"#/properties/protocol/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate55.errors = [{instancePath:instancePath+"/protocol",schemaPath:"#/properties/protocol/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs3 === errors;
@@ -4492,8 +4804,8 @@ var valid1 = true;
 const len0 = data2.length;
 for(let i0=0; i0<len0; i0++){
 const _errs7 = errors;
-if(!(validate53(data2[i0], {instancePath:instancePath+"/agents/" + i0,parentData:data2,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate53.errors : vErrors.concat(validate53.errors);
+if(!(validate56(data2[i0], {instancePath:instancePath+"/agents/" + i0,parentData:data2,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate56.errors : vErrors.concat(validate56.errors);
 errors = vErrors.length;
 }
 var valid1 = _errs7 === errors;
@@ -4503,7 +4815,7 @@ break;
 }
 }
 else {
-validate52.errors = [{instancePath:instancePath+"/agents",schemaPath:"#/properties/agents/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate55.errors = [{instancePath:instancePath+"/agents",schemaPath:"#/properties/agents/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -4511,104 +4823,6 @@ var valid0 = _errs5 === errors;
 }
 else {
 var valid0 = true;
-}
-}
-}
-}
-}
-else {
-validate52.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate52.errors = vErrors;
-return errors === 0;
-}
-
-const schema94 = {"description":"A report of an agent, which changes the state of its session.","type":"object","properties":{"type":{"type":"string","const":"input"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Consecutive number within the session, beginning with 1.","type":"integer"},"input":{"description":"The report, as the state machine of the session takes it.","type":"object","additionalProperties":true}},"required":["type","sessionId","n","input"]};
-
-function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.n === undefined) && (missing0 = "n"))) || ((data.input === undefined) && (missing0 = "input"))){
-validate55.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate55.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("input" !== data0){
-validate55.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "input"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sessionId !== undefined){
-let data1 = data.sessionId;
-const _errs3 = errors;
-const _errs4 = errors;
-if(typeof data1 === "string"){
-func3(data1, data, "sessionId");
-}
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern0.test(data1)){
-validate55.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate55.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.n !== undefined){
-let data2 = data.n;
-const _errs6 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate55.errors = [{instancePath:instancePath+"/n",schemaPath:"#/properties/n/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.input !== undefined){
-let data3 = data.input;
-const _errs8 = errors;
-if(errors === _errs8){
-if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
-}
-else {
-validate55.errors = [{instancePath:instancePath+"/input",schemaPath:"#/properties/input/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
 }
 }
 }
@@ -4623,305 +4837,7 @@ validate55.errors = vErrors;
 return errors === 0;
 }
 
-const schema96 = {"description":"A call. The other side answers with a `result` that has the same `id`.","type":"object","properties":{"type":{"type":"string","const":"call"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"Unique among the calls that one side makes about a session.","type":"integer"},"method":{"description":"Method that the other side runs, for example `prepareWorkspace`.","type":"string"},"args":{"description":"Arguments of the method.","type":"array","items":{}}},"required":["type","sessionId","id","method","args"]};
-
-function validate56(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.id === undefined) && (missing0 = "id"))) || ((data.method === undefined) && (missing0 = "method"))) || ((data.args === undefined) && (missing0 = "args"))){
-validate56.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate56.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("call" !== data0){
-validate56.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "call"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sessionId !== undefined){
-let data1 = data.sessionId;
-const _errs3 = errors;
-const _errs4 = errors;
-if(typeof data1 === "string"){
-func3(data1, data, "sessionId");
-}
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern0.test(data1)){
-validate56.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate56.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.id !== undefined){
-let data2 = data.id;
-const _errs6 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate56.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.method !== undefined){
-const _errs8 = errors;
-if(typeof data.method !== "string"){
-validate56.errors = [{instancePath:instancePath+"/method",schemaPath:"#/properties/method/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.args !== undefined){
-const _errs10 = errors;
-if(errors === _errs10){
-if(!(Array.isArray(data.args))){
-validate56.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-validate56.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate56.errors = vErrors;
-return errors === 0;
-}
-
-const schema98 = {"description":"The result of a call is no longer needed.","type":"object","properties":{"type":{"type":"string","const":"abort"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"ID of the call.","type":"integer"}},"required":["type","sessionId","id"]};
-
-function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.id === undefined) && (missing0 = "id"))){
-validate57.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate57.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("abort" !== data0){
-validate57.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "abort"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sessionId !== undefined){
-let data1 = data.sessionId;
-const _errs3 = errors;
-const _errs4 = errors;
-if(typeof data1 === "string"){
-func3(data1, data, "sessionId");
-}
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern0.test(data1)){
-validate57.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate57.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.id !== undefined){
-let data2 = data.id;
-const _errs6 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate57.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-validate57.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate57.errors = vErrors;
-return errors === 0;
-}
-
-const schema100 = {"description":"The result of a call.","type":"object","properties":{"type":{"type":"string","const":"result"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"ID of the call.","type":"integer"},"outcome":{"description":"Value or error.","$ref":"spec://protocol/#/$defs/HostOutcome"}},"required":["type","sessionId","id","outcome"]};
-const schema102 = {"description":"Value that a method has returned, or the error with which it failed.","type":"object","properties":{"value":{"description":"Returned value."},"error":{"description":"Present if the method failed.","$ref":"spec://protocol/#/$defs/HostError"}},"required":[]};
-const schema103 = {"description":"Error of a call.","type":"object","properties":{"kind":{"description":"Class of the error.","type":"string","enum":["agent","gateway","other"]},"code":{"description":"Code of the error.","type":"string"},"message":{"description":"Description of the error.","type":"string"},"isSafe":{"description":"Whether users may see the message as it is.","type":"boolean"},"data":{"description":"Details that the code allows.","type":"object","additionalProperties":true}},"required":["kind","code","message"]};
-
-function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.error !== undefined){
-let data0 = data.error;
-const _errs2 = errors;
-if(errors === _errs2){
-if(data0 && typeof data0 == "object" && !Array.isArray(data0)){
-let missing0;
-if((((data0.kind === undefined) && (missing0 = "kind")) || ((data0.code === undefined) && (missing0 = "code"))) || ((data0.message === undefined) && (missing0 = "message"))){
-validate59.errors = [{instancePath:instancePath+"/error",schemaPath:"spec://protocol/#/$defs/HostError/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data0.kind !== undefined){
-let data1 = data0.kind;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
-validate59.errors = [{instancePath:instancePath+"/error/kind",schemaPath:"spec://protocol/#/$defs/HostError/properties/kind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((data1 === "agent") || (data1 === "gateway")) || (data1 === "other"))){
-validate59.errors = [{instancePath:instancePath+"/error/kind",schemaPath:"spec://protocol/#/$defs/HostError/properties/kind/enum",keyword:"enum",params:{allowedValues: schema103.properties.kind.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid2 = _errs4 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data0.code !== undefined){
-const _errs6 = errors;
-if(typeof data0.code !== "string"){
-validate59.errors = [{instancePath:instancePath+"/error/code",schemaPath:"spec://protocol/#/$defs/HostError/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid2 = _errs6 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data0.message !== undefined){
-const _errs8 = errors;
-if(typeof data0.message !== "string"){
-validate59.errors = [{instancePath:instancePath+"/error/message",schemaPath:"spec://protocol/#/$defs/HostError/properties/message/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid2 = _errs8 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data0.isSafe !== undefined){
-const _errs10 = errors;
-if(typeof data0.isSafe !== "boolean"){
-validate59.errors = [{instancePath:instancePath+"/error/isSafe",schemaPath:"spec://protocol/#/$defs/HostError/properties/isSafe/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid2 = _errs10 === errors;
-}
-else {
-var valid2 = true;
-}
-if(valid2){
-if(data0.data !== undefined){
-let data5 = data0.data;
-const _errs12 = errors;
-if(errors === _errs12){
-if(data5 && typeof data5 == "object" && !Array.isArray(data5)){
-}
-else {
-validate59.errors = [{instancePath:instancePath+"/error/data",schemaPath:"spec://protocol/#/$defs/HostError/properties/data/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid2 = _errs12 === errors;
-}
-else {
-var valid2 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-validate59.errors = [{instancePath:instancePath+"/error",schemaPath:"spec://protocol/#/$defs/HostError/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-}
-}
-else {
-validate59.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate59.errors = vErrors;
-return errors === 0;
-}
-
+const schema99 = {"description":"A report of an agent, which changes the state of its session.","type":"object","properties":{"type":{"type":"string","const":"input"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Consecutive number within the session, beginning with 1.","type":"integer"},"input":{"description":"The report, as the state machine of the session takes it.","type":"object","additionalProperties":true}},"required":["type","sessionId","n","input"]};
 
 function validate58(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -4929,7 +4845,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.id === undefined) && (missing0 = "id"))) || ((data.outcome === undefined) && (missing0 = "outcome"))){
+if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.n === undefined) && (missing0 = "n"))) || ((data.input === undefined) && (missing0 = "input"))){
 validate58.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -4941,8 +4857,8 @@ if(typeof data0 !== "string"){
 validate58.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("result" !== data0){
-validate58.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "result"},message:"must be equal to constant"}];
+if("input" !== data0){
+validate58.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "input"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -4976,11 +4892,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.id !== undefined){
-let data2 = data.id;
+if(data.n !== undefined){
+let data2 = data.n;
 const _errs6 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate58.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate58.errors = [{instancePath:instancePath+"/n",schemaPath:"#/properties/n/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -4989,11 +4905,16 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.outcome !== undefined){
+if(data.input !== undefined){
+let data3 = data.input;
 const _errs8 = errors;
-if(!(validate59(data.outcome, {instancePath:instancePath+"/outcome",parentData:data,parentDataProperty:"outcome",rootData}))){
-vErrors = vErrors === null ? validate59.errors : vErrors.concat(validate59.errors);
-errors = vErrors.length;
+if(errors === _errs8){
+if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
+}
+else {
+validate58.errors = [{instancePath:instancePath+"/input",schemaPath:"#/properties/input/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs8 === errors;
 }
@@ -5014,7 +4935,305 @@ validate58.errors = vErrors;
 return errors === 0;
 }
 
-const schema104 = {"description":"An entry for the gateway's log.","type":"object","properties":{"type":{"type":"string","const":"warn"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"message":{"description":"Text of the entry.","type":"string"},"detail":{"description":"Further information."}},"required":["type","sessionId","message"]};
+const schema101 = {"description":"A call. The other side answers with a `result` that has the same `id`.","type":"object","properties":{"type":{"type":"string","const":"call"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"Unique among the calls that one side makes about a session.","type":"integer"},"method":{"description":"Method that the other side runs, for example `prepareWorkspace`.","type":"string"},"args":{"description":"Arguments of the method.","type":"array","items":{}}},"required":["type","sessionId","id","method","args"]};
+
+function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.id === undefined) && (missing0 = "id"))) || ((data.method === undefined) && (missing0 = "method"))) || ((data.args === undefined) && (missing0 = "args"))){
+validate59.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate59.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("call" !== data0){
+validate59.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "call"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data1 = data.sessionId;
+const _errs3 = errors;
+const _errs4 = errors;
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern0.test(data1)){
+validate59.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate59.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.id !== undefined){
+let data2 = data.id;
+const _errs6 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate59.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.method !== undefined){
+const _errs8 = errors;
+if(typeof data.method !== "string"){
+validate59.errors = [{instancePath:instancePath+"/method",schemaPath:"#/properties/method/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.args !== undefined){
+const _errs10 = errors;
+if(errors === _errs10){
+if(!(Array.isArray(data.args))){
+validate59.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate59.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate59.errors = vErrors;
+return errors === 0;
+}
+
+const schema103 = {"description":"The result of a call is no longer needed.","type":"object","properties":{"type":{"type":"string","const":"abort"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"ID of the call.","type":"integer"}},"required":["type","sessionId","id"]};
+
+function validate60(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.id === undefined) && (missing0 = "id"))){
+validate60.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate60.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("abort" !== data0){
+validate60.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "abort"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data1 = data.sessionId;
+const _errs3 = errors;
+const _errs4 = errors;
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern0.test(data1)){
+validate60.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate60.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.id !== undefined){
+let data2 = data.id;
+const _errs6 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate60.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate60.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate60.errors = vErrors;
+return errors === 0;
+}
+
+const schema105 = {"description":"The result of a call.","type":"object","properties":{"type":{"type":"string","const":"result"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"ID of the call.","type":"integer"},"outcome":{"description":"Value or error.","$ref":"spec://protocol/#/$defs/HostOutcome"}},"required":["type","sessionId","id","outcome"]};
+const schema107 = {"description":"Value that a method has returned, or the error with which it failed.","type":"object","properties":{"value":{"description":"Returned value."},"error":{"description":"Present if the method failed.","$ref":"spec://protocol/#/$defs/HostError"}},"required":[]};
+const schema108 = {"description":"Error of a call.","type":"object","properties":{"kind":{"description":"Class of the error.","type":"string","enum":["agent","gateway","other"]},"code":{"description":"Code of the error.","type":"string"},"message":{"description":"Description of the error.","type":"string"},"isSafe":{"description":"Whether users may see the message as it is.","type":"boolean"},"data":{"description":"Details that the code allows.","type":"object","additionalProperties":true}},"required":["kind","code","message"]};
+
+function validate62(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.error !== undefined){
+let data0 = data.error;
+const _errs2 = errors;
+if(errors === _errs2){
+if(data0 && typeof data0 == "object" && !Array.isArray(data0)){
+let missing0;
+if((((data0.kind === undefined) && (missing0 = "kind")) || ((data0.code === undefined) && (missing0 = "code"))) || ((data0.message === undefined) && (missing0 = "message"))){
+validate62.errors = [{instancePath:instancePath+"/error",schemaPath:"spec://protocol/#/$defs/HostError/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data0.kind !== undefined){
+let data1 = data0.kind;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+validate62.errors = [{instancePath:instancePath+"/error/kind",schemaPath:"spec://protocol/#/$defs/HostError/properties/kind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data1 === "agent") || (data1 === "gateway")) || (data1 === "other"))){
+validate62.errors = [{instancePath:instancePath+"/error/kind",schemaPath:"spec://protocol/#/$defs/HostError/properties/kind/enum",keyword:"enum",params:{allowedValues: schema108.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid2 = _errs4 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data0.code !== undefined){
+const _errs6 = errors;
+if(typeof data0.code !== "string"){
+validate62.errors = [{instancePath:instancePath+"/error/code",schemaPath:"spec://protocol/#/$defs/HostError/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid2 = _errs6 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data0.message !== undefined){
+const _errs8 = errors;
+if(typeof data0.message !== "string"){
+validate62.errors = [{instancePath:instancePath+"/error/message",schemaPath:"spec://protocol/#/$defs/HostError/properties/message/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid2 = _errs8 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data0.isSafe !== undefined){
+const _errs10 = errors;
+if(typeof data0.isSafe !== "boolean"){
+validate62.errors = [{instancePath:instancePath+"/error/isSafe",schemaPath:"spec://protocol/#/$defs/HostError/properties/isSafe/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid2 = _errs10 === errors;
+}
+else {
+var valid2 = true;
+}
+if(valid2){
+if(data0.data !== undefined){
+let data5 = data0.data;
+const _errs12 = errors;
+if(errors === _errs12){
+if(data5 && typeof data5 == "object" && !Array.isArray(data5)){
+}
+else {
+validate62.errors = [{instancePath:instancePath+"/error/data",schemaPath:"spec://protocol/#/$defs/HostError/properties/data/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid2 = _errs12 === errors;
+}
+else {
+var valid2 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate62.errors = [{instancePath:instancePath+"/error",schemaPath:"spec://protocol/#/$defs/HostError/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+}
+}
+else {
+validate62.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate62.errors = vErrors;
+return errors === 0;
+}
+
 
 function validate61(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -5022,7 +5241,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.message === undefined) && (missing0 = "message"))){
+if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.id === undefined) && (missing0 = "id"))) || ((data.outcome === undefined) && (missing0 = "outcome"))){
 validate61.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -5034,8 +5253,8 @@ if(typeof data0 !== "string"){
 validate61.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("warn" !== data0){
-validate61.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "warn"},message:"must be equal to constant"}];
+if("result" !== data0){
+validate61.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "result"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -5069,16 +5288,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.message !== undefined){
+if(data.id !== undefined){
+let data2 = data.id;
 const _errs6 = errors;
-if(typeof data.message !== "string"){
-validate61.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate61.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.outcome !== undefined){
+const _errs8 = errors;
+if(!(validate62(data.outcome, {instancePath:instancePath+"/outcome",parentData:data,parentDataProperty:"outcome",rootData}))){
+vErrors = vErrors === null ? validate62.errors : vErrors.concat(validate62.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -5093,8 +5326,87 @@ validate61.errors = vErrors;
 return errors === 0;
 }
 
+const schema109 = {"description":"An entry for the gateway's log.","type":"object","properties":{"type":{"type":"string","const":"warn"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"message":{"description":"Text of the entry.","type":"string"},"detail":{"description":"Further information."}},"required":["type","sessionId","message"]};
 
-function validate51(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate64(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.message === undefined) && (missing0 = "message"))){
+validate64.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate64.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("warn" !== data0){
+validate64.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "warn"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data1 = data.sessionId;
+const _errs3 = errors;
+const _errs4 = errors;
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern0.test(data1)){
+validate64.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate64.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.message !== undefined){
+const _errs6 = errors;
+if(typeof data.message !== "string"){
+validate64.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate64.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate64.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate54(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/FromAgentHost" */;
 let vErrors = null;
 let errors = 0;
@@ -5102,7 +5414,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.type === undefined) && (missing0 = "type")){
-validate51.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate54.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5110,7 +5422,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!(((((((data0 === "hello") || (data0 === "input")) || (data0 === "call")) || (data0 === "abort")) || (data0 === "result")) || (data0 === "warn")) || (data0 === "health"))){
-validate51.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema89.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate54.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema94.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -5122,38 +5434,38 @@ if(valid0){
 const tag0 = data.type;
 if(typeof tag0 == "string"){
 if(tag0 === "hello"){
-if(!(validate52(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate52.errors : vErrors.concat(validate52.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "input"){
 if(!(validate55(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate55.errors : vErrors.concat(validate55.errors);
 errors = vErrors.length;
 }
 }
-else if(tag0 === "call"){
-if(!(validate56(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate56.errors : vErrors.concat(validate56.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "abort"){
-if(!(validate57(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate57.errors : vErrors.concat(validate57.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "result"){
+else if(tag0 === "input"){
 if(!(validate58(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate58.errors : vErrors.concat(validate58.errors);
 errors = vErrors.length;
 }
 }
-else if(tag0 === "warn"){
+else if(tag0 === "call"){
+if(!(validate59(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate59.errors : vErrors.concat(validate59.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "abort"){
+if(!(validate60(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate60.errors : vErrors.concat(validate60.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "result"){
 if(!(validate61(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate61.errors : vErrors.concat(validate61.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "warn"){
+if(!(validate64(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate64.errors : vErrors.concat(validate64.errors);
 errors = vErrors.length;
 }
 }
@@ -5163,7 +5475,7 @@ if(errors === _errs10){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing1;
 if(((data.type === undefined) && (missing1 = "type")) || ((data.unavailable === undefined) && (missing1 = "unavailable"))){
-validate51.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/HostHealth/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+validate54.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/HostHealth/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
 }
 else {
@@ -5171,11 +5483,11 @@ if(data.type !== undefined){
 let data1 = data.type;
 const _errs12 = errors;
 if(typeof data1 !== "string"){
-validate51.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/HostHealth/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate54.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/HostHealth/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("health" !== data1){
-validate51.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/HostHealth/properties/type/const",keyword:"const",params:{allowedValue: "health"},message:"must be equal to constant"}];
+validate54.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/HostHealth/properties/type/const",keyword:"const",params:{allowedValue: "health"},message:"must be equal to constant"}];
 return false;
 }
 var valid10 = _errs12 === errors;
@@ -5194,7 +5506,7 @@ const len0 = data2.length;
 for(let i0=0; i0<len0; i0++){
 const _errs16 = errors;
 if(typeof data2[i0] !== "string"){
-validate51.errors = [{instancePath:instancePath+"/unavailable/" + i0,schemaPath:"spec://protocol/#/$defs/HostHealth/properties/unavailable/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate54.errors = [{instancePath:instancePath+"/unavailable/" + i0,schemaPath:"spec://protocol/#/$defs/HostHealth/properties/unavailable/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid11 = _errs16 === errors;
@@ -5204,7 +5516,7 @@ break;
 }
 }
 else {
-validate51.errors = [{instancePath:instancePath+"/unavailable",schemaPath:"spec://protocol/#/$defs/HostHealth/properties/unavailable/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate54.errors = [{instancePath:instancePath+"/unavailable",schemaPath:"spec://protocol/#/$defs/HostHealth/properties/unavailable/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -5217,55 +5529,57 @@ var valid10 = true;
 }
 }
 else {
-validate51.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/HostHealth/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate54.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/HostHealth/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
 }
 else {
-validate51.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"}];
+validate54.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"}];
 return false;
 }
 }
 else {
-validate51.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "type", tagValue: tag0},message:"tag \"type\" must be string"}];
+validate54.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "type", tagValue: tag0},message:"tag \"type\" must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate51.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate54.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate51.errors = vErrors;
+validate54.errors = vErrors;
 return errors === 0;
 }
 
-export const JournalData = validate68;
-const schema107 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
-const schema111 = {"description":"ID of a job, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema113 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
-const schema139 = {"description":"Category of a tool, for choosing an icon or applying a policy.","type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
-const schema144 = {"description":"Data of entries about sign-ins.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64}},"required":["signInId"]};
-const schema154 = {"description":"SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits.","type":"string","pattern":"^[0-9a-f]{64}$"};
-const schema155 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
-const schema164 = {"description":"Name of a key that encrypts secrets.","type":"string","minLength":1,"maxLength":64};
-const schema172 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema173 = {"description":"Cause of a run: a trigger, or a user who has started it.","type":"string","enum":["schedule","interval","event","webhook","user"]};
-const schema184 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+export const JournalData = validate71;
+const schema112 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
+const schema116 = {"description":"ID of a job, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema118 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
+const schema144 = {"description":"Category of a tool, for choosing an icon or applying a policy.","type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
+const schema149 = {"description":"Data of entries about sign-ins.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64}},"required":["signInId"]};
+const schema159 = {"description":"SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits.","type":"string","pattern":"^[0-9a-f]{64}$"};
+const schema160 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
+const schema166 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema171 = {"description":"Name of a key that encrypts secrets.","type":"string","minLength":1,"maxLength":64};
+const schema179 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema180 = {"description":"Cause of a run: a trigger, or a user who has started it.","type":"string","enum":["schedule","interval","event","webhook","user"]};
+const schema191 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const pattern62 = new RegExp("^[0-9a-f]{64}$");
 const pattern63 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$");
+const pattern67 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$");
 
-function validate69(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate72(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.inputTokens === undefined) && (missing0 = "inputTokens")) || ((data.outputTokens === undefined) && (missing0 = "outputTokens"))){
-validate69.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate72.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5274,13 +5588,13 @@ let data0 = data.inputTokens;
 const _errs1 = errors;
 const _errs2 = errors;
 if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-validate69.errors = [{instancePath:instancePath+"/inputTokens",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate72.errors = [{instancePath:instancePath+"/inputTokens",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs2){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 < 0 || isNaN(data0)){
-validate69.errors = [{instancePath:instancePath+"/inputTokens",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate72.errors = [{instancePath:instancePath+"/inputTokens",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -5296,13 +5610,13 @@ let data1 = data.outputTokens;
 const _errs4 = errors;
 const _errs5 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-validate69.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate72.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs5){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 < 0 || isNaN(data1)){
-validate69.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate72.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -5318,13 +5632,13 @@ let data2 = data.cachedInputTokens;
 const _errs7 = errors;
 const _errs8 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate69.errors = [{instancePath:instancePath+"/cachedInputTokens",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate72.errors = [{instancePath:instancePath+"/cachedInputTokens",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs8){
 if((typeof data2 == "number") && (isFinite(data2))){
 if(data2 < 0 || isNaN(data2)){
-validate69.errors = [{instancePath:instancePath+"/cachedInputTokens",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate72.errors = [{instancePath:instancePath+"/cachedInputTokens",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -5340,13 +5654,13 @@ let data3 = data.cacheWriteTokens;
 const _errs10 = errors;
 const _errs11 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate69.errors = [{instancePath:instancePath+"/cacheWriteTokens",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate72.errors = [{instancePath:instancePath+"/cacheWriteTokens",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs11){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 < 0 || isNaN(data3)){
-validate69.errors = [{instancePath:instancePath+"/cacheWriteTokens",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate72.errors = [{instancePath:instancePath+"/cacheWriteTokens",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -5363,7 +5677,7 @@ const _errs13 = errors;
 if(errors === _errs13){
 if(Array.isArray(data4)){
 if(data4.length > 50){
-validate69.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properties/models/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+validate72.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properties/models/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
@@ -5383,7 +5697,7 @@ break;
 }
 }
 else {
-validate69.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properties/models/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate72.errors = [{instancePath:instancePath+"/models",schemaPath:"#/properties/models/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -5412,12 +5726,12 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data7 === "string"){
 if(!pattern4.test(data7)){
-validate69.errors = [{instancePath:instancePath+"/credits",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
+validate72.errors = [{instancePath:instancePath+"/credits",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
 else {
-validate69.errors = [{instancePath:instancePath+"/credits",schemaPath:"spec://protocol/#/$defs/Decimal/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate72.errors = [{instancePath:instancePath+"/credits",schemaPath:"spec://protocol/#/$defs/Decimal/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5434,12 +5748,12 @@ const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data8 === "string"){
 if(!pattern4.test(data8)){
-validate69.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
+validate72.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
 else {
-validate69.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"spec://protocol/#/$defs/Decimal/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate72.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"spec://protocol/#/$defs/Decimal/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5458,24 +5772,24 @@ var valid0 = true;
 }
 }
 else {
-validate69.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate72.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate69.errors = vErrors;
+validate72.errors = vErrors;
 return errors === 0;
 }
 
-const schema132 = {"description":"Data of entries about questions and permission requests.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"}},"required":["turnId","requestId"]};
+const schema137 = {"description":"Data of entries about questions and permission requests.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"}},"required":["turnId","requestId"]};
 
-function validate74(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate77(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.turnId === undefined) && (missing0 = "turnId")) || ((data.requestId === undefined) && (missing0 = "requestId"))){
-validate74.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate77.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5489,12 +5803,12 @@ func3(data0, data, "turnId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
-validate74.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate77.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate74.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate77.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5511,18 +5825,18 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 128 && func2(data1) > 128){
-validate74.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+validate77.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate74.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate77.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate74.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate77.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5535,26 +5849,26 @@ var valid0 = true;
 }
 }
 else {
-validate74.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate77.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate74.errors = vErrors;
+validate77.errors = vErrors;
 return errors === 0;
 }
 
-const schema142 = {"description":"Data of entries about members.","type":"object","properties":{"role":{"description":"Role after the change.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["role"]};
-const schema143 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const schema147 = {"description":"Data of entries about members.","type":"object","properties":{"role":{"description":"Role after the change.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["role"]};
+const schema148 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
 const pattern60 = new RegExp("^[a-z][a-z0-9_-]*$");
 
-function validate76(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate79(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.role === undefined) && (missing0 = "role")){
-validate76.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate79.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5564,24 +5878,24 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 64 && func2(data0) > 64){
-validate76.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate79.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate76.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate79.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
 if(!pattern60.test(data0)){
-validate76.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_-]*$\""}];
+validate79.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_-]*$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate76.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate79.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5589,24 +5903,24 @@ return false;
 }
 }
 else {
-validate76.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate79.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate76.errors = vErrors;
+validate79.errors = vErrors;
 return errors === 0;
 }
 
-const schema145 = {"description":"Data of the entry about an accepted invitation.","type":"object","properties":{"userId":{"description":"User who became a member.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role of the new member.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"]};
+const schema150 = {"description":"Data of the entry about an accepted invitation.","type":"object","properties":{"userId":{"description":"User who became a member.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role of the new member.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"]};
 
-function validate81(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate84(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.userId === undefined) && (missing0 = "userId")) || ((data.role === undefined) && (missing0 = "role"))){
-validate81.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate84.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5617,18 +5931,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func2(data0) > 255){
-validate81.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate84.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate81.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate84.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate81.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate84.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5645,24 +5959,24 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 64 && func2(data1) > 64){
-validate81.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate84.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate81.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate84.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
 if(!pattern60.test(data1)){
-validate81.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_-]*$\""}];
+validate84.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_-]*$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate81.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate84.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5675,24 +5989,24 @@ var valid0 = true;
 }
 }
 else {
-validate81.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate84.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate81.errors = vErrors;
+validate84.errors = vErrors;
 return errors === 0;
 }
 
-const schema148 = {"description":"Data of entries about data in the configuration store.","type":"object","properties":{"version":{"description":"Version after the change; 1 if the data is new.","$ref":"spec://protocol/#/$defs/Count"},"revision":{"description":"Revision of the configuration store.","$ref":"spec://protocol/#/$defs/Count"}},"required":["version","revision"]};
+const schema153 = {"description":"Data of entries about data in the configuration store.","type":"object","properties":{"version":{"description":"Version after the change; 1 if the data is new.","$ref":"spec://protocol/#/$defs/Count"},"revision":{"description":"Revision of the configuration store.","$ref":"spec://protocol/#/$defs/Count"}},"required":["version","revision"]};
 
-function validate83(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate86(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.version === undefined) && (missing0 = "version")) || ((data.revision === undefined) && (missing0 = "revision"))){
-validate83.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate86.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5701,13 +6015,13 @@ let data0 = data.version;
 const _errs1 = errors;
 const _errs2 = errors;
 if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-validate83.errors = [{instancePath:instancePath+"/version",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate86.errors = [{instancePath:instancePath+"/version",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs2){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 < 0 || isNaN(data0)){
-validate83.errors = [{instancePath:instancePath+"/version",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate86.errors = [{instancePath:instancePath+"/version",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -5723,13 +6037,13 @@ let data1 = data.revision;
 const _errs4 = errors;
 const _errs5 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-validate83.errors = [{instancePath:instancePath+"/revision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate86.errors = [{instancePath:instancePath+"/revision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs5){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 < 0 || isNaN(data1)){
-validate83.errors = [{instancePath:instancePath+"/revision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate86.errors = [{instancePath:instancePath+"/revision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -5743,25 +6057,25 @@ var valid0 = true;
 }
 }
 else {
-validate83.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate86.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate83.errors = vErrors;
+validate86.errors = vErrors;
 return errors === 0;
 }
 
-const schema159 = {"description":"Data of entries about a notification.","type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"]};
-const schema160 = {"description":"ID of an item of an inbox, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema164 = {"description":"Data of entries about a notification.","type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"]};
+const schema165 = {"description":"ID of an item of an inbox, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
-function validate94(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate97(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.itemId === undefined) && (missing0 = "itemId")){
-validate94.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate97.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5774,12 +6088,12 @@ func3(data0, data, "itemId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
-validate94.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate97.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate94.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate97.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5787,26 +6101,26 @@ return false;
 }
 }
 else {
-validate94.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate97.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate94.errors = vErrors;
+validate97.errors = vErrors;
 return errors === 0;
 }
 
-const schema161 = {"description":"Data of entries about jobs.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"},"userId":{"description":"User on whose behalf the job runs.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type"]};
-const schema162 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
-const pattern67 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$");
+const schema168 = {"description":"Data of entries about jobs.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"},"userId":{"description":"User on whose behalf the job runs.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type"]};
+const schema169 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
+const pattern69 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$");
 
-function validate99(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate102(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.type === undefined) && (missing0 = "type")){
-validate99.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate102.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5816,13 +6130,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern67.test(data0)){
-validate99.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z_]{1,50}[.][a-z_]{1,49}$\""}];
+if(!pattern69.test(data0)){
+validate102.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z_]{1,50}[.][a-z_]{1,49}$\""}];
 return false;
 }
 }
 else {
-validate99.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate102.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5839,18 +6153,18 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 255 && func2(data1) > 255){
-validate99.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate102.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate99.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate102.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate99.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate102.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5863,29 +6177,28 @@ var valid0 = true;
 }
 }
 else {
-validate99.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate102.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate99.errors = vErrors;
+validate102.errors = vErrors;
 return errors === 0;
 }
 
-const schema166 = {"description":"Data of entries about issues and pull requests.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"$ref":"spec://protocol/#/$defs/GithubNumber"}},"required":["owner","repository","number"]};
-const schema167 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
-const schema168 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
-const schema169 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
-const pattern68 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$");
-const pattern69 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
+const schema173 = {"description":"Data of entries about issues and pull requests.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"$ref":"spec://protocol/#/$defs/GithubNumber"}},"required":["owner","repository","number"]};
+const schema174 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema175 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
+const schema176 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
+const pattern71 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
 
-function validate105(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate108(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.owner === undefined) && (missing0 = "owner")) || ((data.repository === undefined) && (missing0 = "repository"))) || ((data.number === undefined) && (missing0 = "number"))){
-validate105.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate108.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5896,24 +6209,24 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 100 && func2(data0) > 100){
-validate105.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate108.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate105.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate108.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern68.test(data0)){
-validate105.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
+if(!pattern67.test(data0)){
+validate108.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate108.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5930,24 +6243,24 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 100 && func2(data1) > 100){
-validate105.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate108.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate105.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate108.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern69.test(data1)){
-validate105.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!\\.\\.?$)[A-Za-z0-9._-]+$\""}];
+if(!pattern71.test(data1)){
+validate108.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!\\.\\.?$)[A-Za-z0-9._-]+$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate108.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5962,13 +6275,13 @@ let data2 = data.number;
 const _errs7 = errors;
 const _errs8 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate105.errors = [{instancePath:instancePath+"/number",schemaPath:"spec://protocol/#/$defs/GithubNumber/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate108.errors = [{instancePath:instancePath+"/number",schemaPath:"spec://protocol/#/$defs/GithubNumber/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs8){
 if((typeof data2 == "number") && (isFinite(data2))){
 if(data2 < 1 || isNaN(data2)){
-validate105.errors = [{instancePath:instancePath+"/number",schemaPath:"spec://protocol/#/$defs/GithubNumber/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate108.errors = [{instancePath:instancePath+"/number",schemaPath:"spec://protocol/#/$defs/GithubNumber/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -5983,24 +6296,24 @@ var valid0 = true;
 }
 }
 else {
-validate105.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate108.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate105.errors = vErrors;
+validate108.errors = vErrors;
 return errors === 0;
 }
 
-const schema174 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
+const schema181 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
 
-function validate109(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate112(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.runId === undefined) && (missing0 = "runId")){
-validate109.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate112.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6013,12 +6326,12 @@ func3(data0, data, "runId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
-validate109.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate112.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate109.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate112.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6026,25 +6339,25 @@ return false;
 }
 }
 else {
-validate109.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate112.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate109.errors = vErrors;
+validate112.errors = vErrors;
 return errors === 0;
 }
 
-const schema179 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"]};
-const schema180 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
+const schema186 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"]};
+const schema187 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
 
-function validate114(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate117(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.what === undefined) && (missing0 = "what")){
-validate114.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate117.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6052,11 +6365,11 @@ if(data.what !== undefined){
 let data0 = data.what;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate114.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data0 === "tenant") || (data0 === "sessions")) || (data0 === "session"))){
-validate114.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema180.enum},message:"must be equal to one of the allowed values"}];
+validate117.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema187.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -6075,12 +6388,12 @@ func3(data1, data, "sessionId");
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate114.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate117.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate114.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6093,24 +6406,24 @@ var valid0 = true;
 }
 }
 else {
-validate114.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate117.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate114.errors = vErrors;
+validate117.errors = vErrors;
 return errors === 0;
 }
 
-const schema182 = {"description":"Data of entries about completed exports and imports.","type":"object","properties":{"errors":{"description":"Number of problems with the severity `error`.","$ref":"spec://protocol/#/$defs/Count"}},"required":["errors"]};
+const schema189 = {"description":"Data of entries about completed exports and imports.","type":"object","properties":{"errors":{"description":"Number of problems with the severity `error`.","$ref":"spec://protocol/#/$defs/Count"}},"required":["errors"]};
 
-function validate116(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate119(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.errors === undefined) && (missing0 = "errors")){
-validate116.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate119.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6118,13 +6431,13 @@ if(data.errors !== undefined){
 let data0 = data.errors;
 const _errs2 = errors;
 if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-validate116.errors = [{instancePath:instancePath+"/errors",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate119.errors = [{instancePath:instancePath+"/errors",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs2){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 < 0 || isNaN(data0)){
-validate116.errors = [{instancePath:instancePath+"/errors",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate119.errors = [{instancePath:instancePath+"/errors",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -6133,24 +6446,24 @@ return false;
 }
 }
 else {
-validate116.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate119.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate116.errors = vErrors;
+validate119.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate68(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate71(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/JournalData" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
-validate68.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+validate71.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6161,7 +6474,7 @@ if(errors === _errs1){
 if(data0 && typeof data0 == "object" && !Array.isArray(data0)){
 let missing1;
 if((data0.agentType === undefined) && (missing1 = "agentType")){
-validate68.errors = [{instancePath:instancePath+"/session.created",schemaPath:"#/properties/session.created/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+validate71.errors = [{instancePath:instancePath+"/session.created",schemaPath:"#/properties/session.created/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
 }
 else {
@@ -6172,24 +6485,24 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 64 && func2(data1) > 64){
-validate68.errors = [{instancePath:instancePath+"/session.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate71.errors = [{instancePath:instancePath+"/session.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate68.errors = [{instancePath:instancePath+"/session.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate71.errors = [{instancePath:instancePath+"/session.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
 if(!pattern1.test(data1)){
-validate68.errors = [{instancePath:instancePath+"/session.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
+validate71.errors = [{instancePath:instancePath+"/session.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/session.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/session.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6209,12 +6522,12 @@ func3(data2, data0, "forkedFrom");
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
-validate68.errors = [{instancePath:instancePath+"/session.created/forkedFrom",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/session.created/forkedFrom",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/session.created/forkedFrom",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/session.created/forkedFrom",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6227,7 +6540,7 @@ var valid1 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/session.created",schemaPath:"#/properties/session.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/session.created",schemaPath:"#/properties/session.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6244,7 +6557,7 @@ if(errors === _errs9){
 if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
 let missing2;
 if(((data3.agentType === undefined) && (missing2 = "agentType")) || ((data3.importId === undefined) && (missing2 = "importId"))){
-validate68.errors = [{instancePath:instancePath+"/session.imported",schemaPath:"#/properties/session.imported/required",keyword:"required",params:{missingProperty: missing2},message:"must have required property '"+missing2+"'"}];
+validate71.errors = [{instancePath:instancePath+"/session.imported",schemaPath:"#/properties/session.imported/required",keyword:"required",params:{missingProperty: missing2},message:"must have required property '"+missing2+"'"}];
 return false;
 }
 else {
@@ -6255,24 +6568,24 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
 if(data4.length > 64 && func2(data4) > 64){
-validate68.errors = [{instancePath:instancePath+"/session.imported/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate71.errors = [{instancePath:instancePath+"/session.imported/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data4.length < 1){
-validate68.errors = [{instancePath:instancePath+"/session.imported/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate71.errors = [{instancePath:instancePath+"/session.imported/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
 if(!pattern1.test(data4)){
-validate68.errors = [{instancePath:instancePath+"/session.imported/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
+validate71.errors = [{instancePath:instancePath+"/session.imported/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/session.imported/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/session.imported/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6292,12 +6605,12 @@ func3(data5, data3, "importId");
 if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!pattern0.test(data5)){
-validate68.errors = [{instancePath:instancePath+"/session.imported/importId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/session.imported/importId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/session.imported/importId",schemaPath:"spec://protocol/#/$defs/JobId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/session.imported/importId",schemaPath:"spec://protocol/#/$defs/JobId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6310,7 +6623,7 @@ var valid4 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/session.imported",schemaPath:"#/properties/session.imported/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/session.imported",schemaPath:"#/properties/session.imported/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6325,7 +6638,7 @@ let data6 = data["session.updated"];
 const _errs17 = errors;
 if(errors === _errs17){
 if(!(data6 && typeof data6 == "object" && !Array.isArray(data6))){
-validate68.errors = [{instancePath:instancePath+"/session.updated",schemaPath:"#/properties/session.updated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/session.updated",schemaPath:"#/properties/session.updated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6340,7 +6653,7 @@ let data7 = data["session.archived"];
 const _errs19 = errors;
 if(errors === _errs19){
 if(!(data7 && typeof data7 == "object" && !Array.isArray(data7))){
-validate68.errors = [{instancePath:instancePath+"/session.archived",schemaPath:"#/properties/session.archived/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/session.archived",schemaPath:"#/properties/session.archived/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6355,7 +6668,7 @@ let data8 = data["session.unarchived"];
 const _errs21 = errors;
 if(errors === _errs21){
 if(!(data8 && typeof data8 == "object" && !Array.isArray(data8))){
-validate68.errors = [{instancePath:instancePath+"/session.unarchived",schemaPath:"#/properties/session.unarchived/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/session.unarchived",schemaPath:"#/properties/session.unarchived/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6370,7 +6683,7 @@ let data9 = data["session.deleted"];
 const _errs23 = errors;
 if(errors === _errs23){
 if(!(data9 && typeof data9 == "object" && !Array.isArray(data9))){
-validate68.errors = [{instancePath:instancePath+"/session.deleted",schemaPath:"#/properties/session.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/session.deleted",schemaPath:"#/properties/session.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6387,7 +6700,7 @@ if(errors === _errs25){
 if(data10 && typeof data10 == "object" && !Array.isArray(data10)){
 let missing3;
 if((data10.turnId === undefined) && (missing3 = "turnId")){
-validate68.errors = [{instancePath:instancePath+"/session.rewound",schemaPath:"#/properties/session.rewound/required",keyword:"required",params:{missingProperty: missing3},message:"must have required property '"+missing3+"'"}];
+validate71.errors = [{instancePath:instancePath+"/session.rewound",schemaPath:"#/properties/session.rewound/required",keyword:"required",params:{missingProperty: missing3},message:"must have required property '"+missing3+"'"}];
 return false;
 }
 else {
@@ -6400,12 +6713,12 @@ func3(data11, data10, "turnId");
 if(errors === _errs28){
 if(typeof data11 === "string"){
 if(!pattern0.test(data11)){
-validate68.errors = [{instancePath:instancePath+"/session.rewound/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/session.rewound/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/session.rewound/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/session.rewound/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6413,7 +6726,7 @@ return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/session.rewound",schemaPath:"#/properties/session.rewound/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/session.rewound",schemaPath:"#/properties/session.rewound/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6430,7 +6743,7 @@ if(errors === _errs30){
 if(data12 && typeof data12 == "object" && !Array.isArray(data12)){
 let missing4;
 if((data12.iteration === undefined) && (missing4 = "iteration")){
-validate68.errors = [{instancePath:instancePath+"/session.file_restored",schemaPath:"#/properties/session.file_restored/required",keyword:"required",params:{missingProperty: missing4},message:"must have required property '"+missing4+"'"}];
+validate71.errors = [{instancePath:instancePath+"/session.file_restored",schemaPath:"#/properties/session.file_restored/required",keyword:"required",params:{missingProperty: missing4},message:"must have required property '"+missing4+"'"}];
 return false;
 }
 else {
@@ -6438,13 +6751,13 @@ if(data12.iteration !== undefined){
 let data13 = data12.iteration;
 const _errs33 = errors;
 if(!(((typeof data13 == "number") && (!(data13 % 1) && !isNaN(data13))) && (isFinite(data13)))){
-validate68.errors = [{instancePath:instancePath+"/session.file_restored/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate71.errors = [{instancePath:instancePath+"/session.file_restored/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs33){
 if((typeof data13 == "number") && (isFinite(data13))){
 if(data13 < 1 || isNaN(data13)){
-validate68.errors = [{instancePath:instancePath+"/session.file_restored/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate71.errors = [{instancePath:instancePath+"/session.file_restored/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -6453,7 +6766,7 @@ return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/session.file_restored",schemaPath:"#/properties/session.file_restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/session.file_restored",schemaPath:"#/properties/session.file_restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6468,7 +6781,7 @@ let data14 = data["session.settings_changed"];
 const _errs35 = errors;
 if(errors === _errs35){
 if(!(data14 && typeof data14 == "object" && !Array.isArray(data14))){
-validate68.errors = [{instancePath:instancePath+"/session.settings_changed",schemaPath:"#/properties/session.settings_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/session.settings_changed",schemaPath:"#/properties/session.settings_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6493,12 +6806,12 @@ func3(data16, data15, "turnId");
 if(errors === _errs40){
 if(typeof data16 === "string"){
 if(!pattern0.test(data16)){
-validate68.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6513,13 +6826,13 @@ let data17 = data15.textLength;
 const _errs42 = errors;
 const _errs43 = errors;
 if(!(((typeof data17 == "number") && (!(data17 % 1) && !isNaN(data17))) && (isFinite(data17)))){
-validate68.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate71.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs43){
 if((typeof data17 == "number") && (isFinite(data17))){
 if(data17 < 0 || isNaN(data17)){
-validate68.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate71.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -6532,7 +6845,7 @@ var valid11 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/session.queue_changed",schemaPath:"#/properties/session.queue_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/session.queue_changed",schemaPath:"#/properties/session.queue_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6549,7 +6862,7 @@ if(errors === _errs45){
 if(data18 && typeof data18 == "object" && !Array.isArray(data18)){
 let missing5;
 if(((data18.turnId === undefined) && (missing5 = "turnId")) || ((data18.textLength === undefined) && (missing5 = "textLength"))){
-validate68.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing5},message:"must have required property '"+missing5+"'"}];
+validate71.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing5},message:"must have required property '"+missing5+"'"}];
 return false;
 }
 else {
@@ -6563,12 +6876,12 @@ func3(data19, data18, "turnId");
 if(errors === _errs48){
 if(typeof data19 === "string"){
 if(!pattern0.test(data19)){
-validate68.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6583,13 +6896,13 @@ let data20 = data18.textLength;
 const _errs50 = errors;
 const _errs51 = errors;
 if(!(((typeof data20 == "number") && (!(data20 % 1) && !isNaN(data20))) && (isFinite(data20)))){
-validate68.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate71.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs51){
 if((typeof data20 == "number") && (isFinite(data20))){
 if(data20 < 0 || isNaN(data20)){
-validate68.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate71.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -6603,7 +6916,7 @@ var valid14 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6620,7 +6933,7 @@ if(errors === _errs53){
 if(data21 && typeof data21 == "object" && !Array.isArray(data21)){
 let missing6;
 if(((data21.turnId === undefined) && (missing6 = "turnId")) || ((data21.textLength === undefined) && (missing6 = "textLength"))){
-validate68.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing6},message:"must have required property '"+missing6+"'"}];
+validate71.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing6},message:"must have required property '"+missing6+"'"}];
 return false;
 }
 else {
@@ -6634,12 +6947,12 @@ func3(data22, data21, "turnId");
 if(errors === _errs56){
 if(typeof data22 === "string"){
 if(!pattern0.test(data22)){
-validate68.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6654,13 +6967,13 @@ let data23 = data21.textLength;
 const _errs58 = errors;
 const _errs59 = errors;
 if(!(((typeof data23 == "number") && (!(data23 % 1) && !isNaN(data23))) && (isFinite(data23)))){
-validate68.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate71.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs59){
 if((typeof data23 == "number") && (isFinite(data23))){
 if(data23 < 0 || isNaN(data23)){
-validate68.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate71.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -6674,7 +6987,7 @@ var valid17 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6691,7 +7004,7 @@ if(errors === _errs61){
 if(data24 && typeof data24 == "object" && !Array.isArray(data24)){
 let missing7;
 if((((data24.turnId === undefined) && (missing7 = "turnId")) || ((data24.stopReason === undefined) && (missing7 = "stopReason"))) || ((data24.usage === undefined) && (missing7 = "usage"))){
-validate68.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing7},message:"must have required property '"+missing7+"'"}];
+validate71.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing7},message:"must have required property '"+missing7+"'"}];
 return false;
 }
 else {
@@ -6705,12 +7018,12 @@ func3(data25, data24, "turnId");
 if(errors === _errs64){
 if(typeof data25 === "string"){
 if(!pattern0.test(data25)){
-validate68.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6724,11 +7037,11 @@ if(data24.stopReason !== undefined){
 let data26 = data24.stopReason;
 const _errs66 = errors;
 if(typeof data26 !== "string"){
-validate68.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data26 === "end_turn") || (data26 === "max_tokens")) || (data26 === "max_turn_requests")) || (data26 === "refusal"))){
-validate68.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema107.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate71.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema112.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid20 = _errs66 === errors;
@@ -6739,8 +7052,8 @@ var valid20 = true;
 if(valid20){
 if(data24.usage !== undefined){
 const _errs68 = errors;
-if(!(validate69(data24.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data24,parentDataProperty:"usage",rootData}))){
-vErrors = vErrors === null ? validate69.errors : vErrors.concat(validate69.errors);
+if(!(validate72(data24.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data24,parentDataProperty:"usage",rootData}))){
+vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
 errors = vErrors.length;
 }
 var valid20 = _errs68 === errors;
@@ -6753,7 +7066,7 @@ var valid20 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6770,7 +7083,7 @@ if(errors === _errs69){
 if(data28 && typeof data28 == "object" && !Array.isArray(data28)){
 let missing8;
 if(((data28.turnId === undefined) && (missing8 = "turnId")) || ((data28.usage === undefined) && (missing8 = "usage"))){
-validate68.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing8},message:"must have required property '"+missing8+"'"}];
+validate71.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing8},message:"must have required property '"+missing8+"'"}];
 return false;
 }
 else {
@@ -6784,12 +7097,12 @@ func3(data29, data28, "turnId");
 if(errors === _errs72){
 if(typeof data29 === "string"){
 if(!pattern0.test(data29)){
-validate68.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6801,8 +7114,8 @@ var valid22 = true;
 if(valid22){
 if(data28.usage !== undefined){
 const _errs74 = errors;
-if(!(validate69(data28.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data28,parentDataProperty:"usage",rootData}))){
-vErrors = vErrors === null ? validate69.errors : vErrors.concat(validate69.errors);
+if(!(validate72(data28.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data28,parentDataProperty:"usage",rootData}))){
+vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
 errors = vErrors.length;
 }
 var valid22 = _errs74 === errors;
@@ -6814,7 +7127,7 @@ var valid22 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6831,7 +7144,7 @@ if(errors === _errs75){
 if(data31 && typeof data31 == "object" && !Array.isArray(data31)){
 let missing9;
 if((data31.turnId === undefined) && (missing9 = "turnId")){
-validate68.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing9},message:"must have required property '"+missing9+"'"}];
+validate71.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing9},message:"must have required property '"+missing9+"'"}];
 return false;
 }
 else {
@@ -6844,12 +7157,12 @@ func3(data32, data31, "turnId");
 if(errors === _errs78){
 if(typeof data32 === "string"){
 if(!pattern0.test(data32)){
-validate68.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6857,7 +7170,7 @@ return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6874,7 +7187,7 @@ if(errors === _errs80){
 if(data33 && typeof data33 == "object" && !Array.isArray(data33)){
 let missing10;
 if(((data33.turnId === undefined) && (missing10 = "turnId")) || ((data33.code === undefined) && (missing10 = "code"))){
-validate68.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing10},message:"must have required property '"+missing10+"'"}];
+validate71.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing10},message:"must have required property '"+missing10+"'"}];
 return false;
 }
 else {
@@ -6888,12 +7201,12 @@ func3(data34, data33, "turnId");
 if(errors === _errs83){
 if(typeof data34 === "string"){
 if(!pattern0.test(data34)){
-validate68.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6907,11 +7220,11 @@ if(data33.code !== undefined){
 let data35 = data33.code;
 const _errs85 = errors;
 if(typeof data35 !== "string"){
-validate68.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data35 === "INVALID_JSON") || (data35 === "INVALID_MESSAGE")) || (data35 === "INVALID_REQUEST")) || (data35 === "METHOD_NOT_FOUND")) || (data35 === "REQUEST_CANCELLED")) || (data35 === "MESSAGE_TOO_LARGE")) || (data35 === "UNAUTHENTICATED")) || (data35 === "AUTH_FAILED")) || (data35 === "AUTH_TIMEOUT")) || (data35 === "AUTH_RATE_LIMITED")) || (data35 === "FORBIDDEN")) || (data35 === "STEP_UP_REQUIRED")) || (data35 === "RATE_LIMITED")) || (data35 === "PROTOCOL_VERSION_MISMATCH")) || (data35 === "SESSION_NOT_FOUND")) || (data35 === "SESSION_ARCHIVED")) || (data35 === "INVALID_STATE")) || (data35 === "TURN_IN_PROGRESS")) || (data35 === "NO_ACTIVE_TURN")) || (data35 === "QUESTION_NOT_FOUND")) || (data35 === "FILE_NOT_FOUND")) || (data35 === "ITERATION_NOT_FOUND")) || (data35 === "PATH_OUTSIDE_WORKSPACE")) || (data35 === "FILE_TOO_LARGE")) || (data35 === "RANGE_NOT_SATISFIABLE")) || (data35 === "QUOTA_EXCEEDED")) || (data35 === "UNSUPPORTED_MEDIA_TYPE")) || (data35 === "OBJECTS_UNAVAILABLE")) || (data35 === "QUEUE_FULL")) || (data35 === "TURN_NOT_QUEUED")) || (data35 === "AGENT_NOT_FOUND")) || (data35 === "AGENT_UNAVAILABLE")) || (data35 === "AGENT_FAILED")) || (data35 === "UPSTREAM_TIMEOUT")) || (data35 === "GATEWAY_RESTARTED")) || (data35 === "INSUFFICIENT_CREDITS")) || (data35 === "BUDGET_EXCEEDED")) || (data35 === "ROOM_NOT_FOUND")) || (data35 === "ROOM_EXISTS")) || (data35 === "ROOM_FULL")) || (data35 === "JOIN_DENIED")) || (data35 === "EVENT_NOT_ALLOWED")) || (data35 === "VALIDATION_FAILED")) || (data35 === "MEMBER_NOT_FOUND")) || (data35 === "LAST_OWNER")) || (data35 === "TENANT_SUSPENDED")) || (data35 === "TENANT_ARCHIVED")) || (data35 === "NOT_FOUND")) || (data35 === "CONFLICT")) || (data35 === "VERSION_CONFLICT")) || (data35 === "PRECONDITION_FAILED")) || (data35 === "INTEGRATION_NOT_CONNECTED")) || (data35 === "INTEGRATION_REFUSED")) || (data35 === "INTEGRATION_UNAVAILABLE")) || (data35 === "CONFIG_UNAVAILABLE")) || (data35 === "COMPACTED")) || (data35 === "SLOW_CONSUMER")) || (data35 === "SHUTTING_DOWN")) || (data35 === "OWNER_UNAVAILABLE")) || (data35 === "OUTCOME_UNKNOWN")) || (data35 === "INTERNAL"))){
-validate68.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
+validate71.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid26 = _errs85 === errors;
@@ -6923,7 +7236,7 @@ var valid26 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -6935,8 +7248,8 @@ var valid0 = true;
 if(valid0){
 if(data["question.asked"] !== undefined){
 const _errs88 = errors;
-if(!(validate74(data["question.asked"], {instancePath:instancePath+"/question.asked",parentData:data,parentDataProperty:"question.asked",rootData}))){
-vErrors = vErrors === null ? validate74.errors : vErrors.concat(validate74.errors);
+if(!(validate77(data["question.asked"], {instancePath:instancePath+"/question.asked",parentData:data,parentDataProperty:"question.asked",rootData}))){
+vErrors = vErrors === null ? validate77.errors : vErrors.concat(validate77.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs88 === errors;
@@ -6952,7 +7265,7 @@ if(errors === _errs89){
 if(data37 && typeof data37 == "object" && !Array.isArray(data37)){
 let missing11;
 if((((data37.turnId === undefined) && (missing11 = "turnId")) || ((data37.requestId === undefined) && (missing11 = "requestId"))) || ((data37.dismissed === undefined) && (missing11 = "dismissed"))){
-validate68.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
+validate71.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
 return false;
 }
 else {
@@ -6966,12 +7279,12 @@ func3(data38, data37, "turnId");
 if(errors === _errs92){
 if(typeof data38 === "string"){
 if(!pattern0.test(data38)){
-validate68.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6988,18 +7301,18 @@ const _errs95 = errors;
 if(errors === _errs95){
 if(typeof data39 === "string"){
 if(data39.length > 128 && func2(data39) > 128){
-validate68.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+validate71.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
 if(data39.length < 1){
-validate68.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate71.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7012,7 +7325,7 @@ if(valid29){
 if(data37.dismissed !== undefined){
 const _errs97 = errors;
 if(typeof data37.dismissed !== "boolean"){
-validate68.errors = [{instancePath:instancePath+"/question.answered/dismissed",schemaPath:"#/properties/question.answered/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate71.errors = [{instancePath:instancePath+"/question.answered/dismissed",schemaPath:"#/properties/question.answered/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid29 = _errs97 === errors;
@@ -7025,7 +7338,7 @@ var valid29 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7042,7 +7355,7 @@ if(errors === _errs99){
 if(data41 && typeof data41 == "object" && !Array.isArray(data41)){
 let missing12;
 if(((data41.turnId === undefined) && (missing12 = "turnId")) || ((data41.requestId === undefined) && (missing12 = "requestId"))){
-validate68.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
+validate71.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
 return false;
 }
 else {
@@ -7056,12 +7369,12 @@ func3(data42, data41, "turnId");
 if(errors === _errs102){
 if(typeof data42 === "string"){
 if(!pattern0.test(data42)){
-validate68.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7078,18 +7391,18 @@ const _errs105 = errors;
 if(errors === _errs105){
 if(typeof data43 === "string"){
 if(data43.length > 128 && func2(data43) > 128){
-validate68.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+validate71.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
 if(data43.length < 1){
-validate68.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate71.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7103,11 +7416,11 @@ if(data41.kind !== undefined){
 let data44 = data41.kind;
 const _errs107 = errors;
 if(typeof data44 !== "string"){
-validate68.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((((((((data44 === "read") || (data44 === "edit")) || (data44 === "delete")) || (data44 === "move")) || (data44 === "search")) || (data44 === "execute")) || (data44 === "think")) || (data44 === "fetch")) || (data44 === "switch_mode")) || (data44 === "other"))){
-validate68.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema139.enum},message:"must be equal to one of the allowed values"}];
+validate71.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema144.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid32 = _errs107 === errors;
@@ -7120,7 +7433,7 @@ var valid32 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7137,7 +7450,7 @@ if(errors === _errs110){
 if(data45 && typeof data45 == "object" && !Array.isArray(data45)){
 let missing13;
 if((((data45.turnId === undefined) && (missing13 = "turnId")) || ((data45.requestId === undefined) && (missing13 = "requestId"))) || ((data45.approved === undefined) && (missing13 = "approved"))){
-validate68.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
+validate71.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
 return false;
 }
 else {
@@ -7151,12 +7464,12 @@ func3(data46, data45, "turnId");
 if(errors === _errs113){
 if(typeof data46 === "string"){
 if(!pattern0.test(data46)){
-validate68.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7173,18 +7486,18 @@ const _errs116 = errors;
 if(errors === _errs116){
 if(typeof data47 === "string"){
 if(data47.length > 128 && func2(data47) > 128){
-validate68.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+validate71.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
 if(data47.length < 1){
-validate68.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate71.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7197,7 +7510,7 @@ if(valid36){
 if(data45.approved !== undefined){
 const _errs118 = errors;
 if(typeof data45.approved !== "boolean"){
-validate68.errors = [{instancePath:instancePath+"/permission.answered/approved",schemaPath:"#/properties/permission.answered/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate71.errors = [{instancePath:instancePath+"/permission.answered/approved",schemaPath:"#/properties/permission.answered/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid36 = _errs118 === errors;
@@ -7210,7 +7523,7 @@ var valid36 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7222,8 +7535,8 @@ var valid0 = true;
 if(valid0){
 if(data["member.joined"] !== undefined){
 const _errs120 = errors;
-if(!(validate76(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
-vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
+if(!(validate79(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs120 === errors;
@@ -7234,8 +7547,8 @@ var valid0 = true;
 if(valid0){
 if(data["member.added"] !== undefined){
 const _errs121 = errors;
-if(!(validate76(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
-vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
+if(!(validate79(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs121 === errors;
@@ -7246,8 +7559,8 @@ var valid0 = true;
 if(valid0){
 if(data["member.role_changed"] !== undefined){
 const _errs122 = errors;
-if(!(validate76(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
-vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
+if(!(validate79(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs122 === errors;
@@ -7261,7 +7574,7 @@ let data52 = data["member.email_changed"];
 const _errs123 = errors;
 if(errors === _errs123){
 if(!(data52 && typeof data52 == "object" && !Array.isArray(data52))){
-validate68.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7276,7 +7589,7 @@ let data53 = data["member.removed"];
 const _errs125 = errors;
 if(errors === _errs125){
 if(!(data53 && typeof data53 == "object" && !Array.isArray(data53))){
-validate68.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7293,7 +7606,7 @@ if(errors === _errs127){
 if(data54 && typeof data54 == "object" && !Array.isArray(data54)){
 let missing14;
 if(((data54.signInId === undefined) && (missing14 = "signInId")) || ((data54.secondFactor === undefined) && (missing14 = "secondFactor"))){
-validate68.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
+validate71.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
 return false;
 }
 else {
@@ -7303,12 +7616,12 @@ const _errs129 = errors;
 if(errors === _errs129){
 if(typeof data55 === "string"){
 if(data55.length > 64 && func2(data55) > 64){
-validate68.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate71.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7321,7 +7634,7 @@ if(valid39){
 if(data54.secondFactor !== undefined){
 const _errs131 = errors;
 if(typeof data54.secondFactor !== "boolean"){
-validate68.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate71.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid39 = _errs131 === errors;
@@ -7333,7 +7646,7 @@ var valid39 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7351,7 +7664,7 @@ if(errors === _errs134){
 if(data57 && typeof data57 == "object" && !Array.isArray(data57)){
 let missing15;
 if((data57.signInId === undefined) && (missing15 = "signInId")){
-validate68.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
+validate71.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
 return false;
 }
 else {
@@ -7361,12 +7674,12 @@ const _errs136 = errors;
 if(errors === _errs136){
 if(typeof data58 === "string"){
 if(data58.length > 64 && func2(data58) > 64){
-validate68.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate71.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7374,7 +7687,7 @@ return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7391,20 +7704,20 @@ if(errors === _errs138){
 if(data59 && typeof data59 == "object" && !Array.isArray(data59)){
 let missing16;
 if((data59.secondFactor === undefined) && (missing16 = "secondFactor")){
-validate68.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
+validate71.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
 return false;
 }
 else {
 if(data59.secondFactor !== undefined){
 if(typeof data59.secondFactor !== "boolean"){
-validate68.errors = [{instancePath:instancePath+"/member.sign_in_failed/secondFactor",schemaPath:"#/properties/member.sign_in_failed/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate71.errors = [{instancePath:instancePath+"/member.sign_in_failed/secondFactor",schemaPath:"#/properties/member.sign_in_failed/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 }
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7419,7 +7732,7 @@ let data61 = data["member.password_changed"];
 const _errs142 = errors;
 if(errors === _errs142){
 if(!(data61 && typeof data61 == "object" && !Array.isArray(data61))){
-validate68.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7434,7 +7747,7 @@ let data62 = data["member.passkey_added"];
 const _errs144 = errors;
 if(errors === _errs144){
 if(!(data62 && typeof data62 == "object" && !Array.isArray(data62))){
-validate68.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7449,7 +7762,7 @@ let data63 = data["member.passkey_removed"];
 const _errs146 = errors;
 if(errors === _errs146){
 if(!(data63 && typeof data63 == "object" && !Array.isArray(data63))){
-validate68.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7464,7 +7777,7 @@ let data64 = data["member.two_factor_enabled"];
 const _errs148 = errors;
 if(errors === _errs148){
 if(!(data64 && typeof data64 == "object" && !Array.isArray(data64))){
-validate68.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7479,7 +7792,7 @@ let data65 = data["member.two_factor_disabled"];
 const _errs150 = errors;
 if(errors === _errs150){
 if(!(data65 && typeof data65 == "object" && !Array.isArray(data65))){
-validate68.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7491,8 +7804,8 @@ var valid0 = true;
 if(valid0){
 if(data["invitation.created"] !== undefined){
 const _errs152 = errors;
-if(!(validate76(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
-vErrors = vErrors === null ? validate76.errors : vErrors.concat(validate76.errors);
+if(!(validate79(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs152 === errors;
@@ -7503,8 +7816,8 @@ var valid0 = true;
 if(valid0){
 if(data["invitation.accepted"] !== undefined){
 const _errs153 = errors;
-if(!(validate81(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
-vErrors = vErrors === null ? validate81.errors : vErrors.concat(validate81.errors);
+if(!(validate84(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
+vErrors = vErrors === null ? validate84.errors : vErrors.concat(validate84.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs153 === errors;
@@ -7518,7 +7831,7 @@ let data68 = data["invitation.deleted"];
 const _errs154 = errors;
 if(errors === _errs154){
 if(!(data68 && typeof data68 == "object" && !Array.isArray(data68))){
-validate68.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7530,8 +7843,8 @@ var valid0 = true;
 if(valid0){
 if(data["setting.changed"] !== undefined){
 const _errs156 = errors;
-if(!(validate83(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+if(!(validate86(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs156 === errors;
@@ -7542,8 +7855,8 @@ var valid0 = true;
 if(valid0){
 if(data["setting.deleted"] !== undefined){
 const _errs157 = errors;
-if(!(validate83(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+if(!(validate86(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs157 === errors;
@@ -7554,8 +7867,8 @@ var valid0 = true;
 if(valid0){
 if(data["project.changed"] !== undefined){
 const _errs158 = errors;
-if(!(validate83(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+if(!(validate86(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs158 === errors;
@@ -7566,8 +7879,8 @@ var valid0 = true;
 if(valid0){
 if(data["project.deleted"] !== undefined){
 const _errs159 = errors;
-if(!(validate83(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+if(!(validate86(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs159 === errors;
@@ -7578,8 +7891,8 @@ var valid0 = true;
 if(valid0){
 if(data["skill.changed"] !== undefined){
 const _errs160 = errors;
-if(!(validate83(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+if(!(validate86(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs160 === errors;
@@ -7590,8 +7903,8 @@ var valid0 = true;
 if(valid0){
 if(data["skill.deleted"] !== undefined){
 const _errs161 = errors;
-if(!(validate83(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+if(!(validate86(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs161 === errors;
@@ -7602,8 +7915,8 @@ var valid0 = true;
 if(valid0){
 if(data["device.changed"] !== undefined){
 const _errs162 = errors;
-if(!(validate83(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+if(!(validate86(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs162 === errors;
@@ -7614,8 +7927,8 @@ var valid0 = true;
 if(valid0){
 if(data["device.deleted"] !== undefined){
 const _errs163 = errors;
-if(!(validate83(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+if(!(validate86(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs163 === errors;
@@ -7626,8 +7939,8 @@ var valid0 = true;
 if(valid0){
 if(data["configuration.changed"] !== undefined){
 const _errs164 = errors;
-if(!(validate83(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+if(!(validate86(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs164 === errors;
@@ -7638,8 +7951,8 @@ var valid0 = true;
 if(valid0){
 if(data["configuration.deleted"] !== undefined){
 const _errs165 = errors;
-if(!(validate83(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+if(!(validate86(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs165 === errors;
@@ -7655,7 +7968,7 @@ if(errors === _errs166){
 if(data79 && typeof data79 == "object" && !Array.isArray(data79)){
 let missing17;
 if(((data79.afterRevision === undefined) && (missing17 = "afterRevision")) || ((data79.untilRevision === undefined) && (missing17 = "untilRevision"))){
-validate68.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
 return false;
 }
 else {
@@ -7664,13 +7977,13 @@ let data80 = data79.afterRevision;
 const _errs168 = errors;
 const _errs169 = errors;
 if(!(((typeof data80 == "number") && (!(data80 % 1) && !isNaN(data80))) && (isFinite(data80)))){
-validate68.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs169){
 if((typeof data80 == "number") && (isFinite(data80))){
 if(data80 < 0 || isNaN(data80)){
-validate68.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -7686,13 +7999,13 @@ let data81 = data79.untilRevision;
 const _errs171 = errors;
 const _errs172 = errors;
 if(!(((typeof data81 == "number") && (!(data81 % 1) && !isNaN(data81))) && (isFinite(data81)))){
-validate68.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs172){
 if((typeof data81 == "number") && (isFinite(data81))){
 if(data81 < 0 || isNaN(data81)){
-validate68.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -7706,7 +8019,7 @@ var valid43 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7723,7 +8036,7 @@ if(errors === _errs174){
 if(data82 && typeof data82 == "object" && !Array.isArray(data82)){
 let missing18;
 if((((data82.mimeType === undefined) && (missing18 = "mimeType")) || ((data82.size === undefined) && (missing18 = "size"))) || ((data82.hash === undefined) && (missing18 = "hash"))){
-validate68.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
+validate71.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
 return false;
 }
 else {
@@ -7733,12 +8046,12 @@ const _errs176 = errors;
 if(errors === _errs176){
 if(typeof data83 === "string"){
 if(data83.length > 127 && func2(data83) > 127){
-validate68.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
+validate71.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7753,13 +8066,13 @@ let data84 = data82.size;
 const _errs178 = errors;
 const _errs179 = errors;
 if(!(((typeof data84 == "number") && (!(data84 % 1) && !isNaN(data84))) && (isFinite(data84)))){
-validate68.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate71.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs179){
 if((typeof data84 == "number") && (isFinite(data84))){
 if(data84 < 0 || isNaN(data84)){
-validate68.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate71.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -7777,12 +8090,12 @@ const _errs182 = errors;
 if(errors === _errs182){
 if(typeof data85 === "string"){
 if(!pattern62.test(data85)){
-validate68.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
+validate71.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7796,7 +8109,7 @@ var valid46 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7811,7 +8124,7 @@ let data86 = data["file.deleted"];
 const _errs184 = errors;
 if(errors === _errs184){
 if(!(data86 && typeof data86 == "object" && !Array.isArray(data86))){
-validate68.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7826,7 +8139,7 @@ let data87 = data["file.restored"];
 const _errs186 = errors;
 if(errors === _errs186){
 if(!(data87 && typeof data87 == "object" && !Array.isArray(data87))){
-validate68.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7841,7 +8154,7 @@ let data88 = data["file.purged"];
 const _errs188 = errors;
 if(errors === _errs188){
 if(!(data88 && typeof data88 == "object" && !Array.isArray(data88))){
-validate68.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7858,7 +8171,7 @@ if(errors === _errs190){
 if(data89 && typeof data89 == "object" && !Array.isArray(data89)){
 let missing19;
 if((data89.expiresAt === undefined) && (missing19 = "expiresAt")){
-validate68.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
+validate71.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
 return false;
 }
 else {
@@ -7868,12 +8181,12 @@ const _errs193 = errors;
 if(errors === _errs193){
 if(typeof data90 === "string"){
 if(!pattern63.test(data90)){
-validate68.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
+validate71.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7881,7 +8194,7 @@ return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7898,7 +8211,7 @@ if(errors === _errs195){
 if(data91 && typeof data91 == "object" && !Array.isArray(data91)){
 let missing20;
 if(((data91.turnId === undefined) && (missing20 = "turnId")) || ((data91.amount === undefined) && (missing20 = "amount"))){
-validate68.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
+validate71.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
 return false;
 }
 else {
@@ -7912,12 +8225,12 @@ func3(data92, data91, "turnId");
 if(errors === _errs198){
 if(typeof data92 === "string"){
 if(!pattern0.test(data92)){
-validate68.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate71.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7934,12 +8247,12 @@ const _errs201 = errors;
 if(errors === _errs201){
 if(typeof data93 === "string"){
 if(!pattern4.test(data93)){
-validate68.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
+validate71.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7952,7 +8265,7 @@ var valid51 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7969,7 +8282,7 @@ if(errors === _errs203){
 if(data94 && typeof data94 == "object" && !Array.isArray(data94)){
 let missing21;
 if(((data94.action === undefined) && (missing21 = "action")) || ((data94.count === undefined) && (missing21 = "count"))){
-validate68.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
+validate71.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
 return false;
 }
 else {
@@ -7979,12 +8292,12 @@ const _errs205 = errors;
 if(errors === _errs205){
 if(typeof data95 === "string"){
 if(data95.length > 128 && func2(data95) > 128){
-validate68.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+validate71.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7999,13 +8312,13 @@ let data96 = data94.count;
 const _errs207 = errors;
 const _errs208 = errors;
 if(!(((typeof data96 == "number") && (!(data96 % 1) && !isNaN(data96))) && (isFinite(data96)))){
-validate68.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate71.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs208){
 if((typeof data96 == "number") && (isFinite(data96))){
 if(data96 < 0 || isNaN(data96)){
-validate68.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate71.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -8019,7 +8332,7 @@ var valid54 = true;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8031,8 +8344,8 @@ var valid0 = true;
 if(valid0){
 if(data["notification.created"] !== undefined){
 const _errs210 = errors;
-if(!(validate94(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
-vErrors = vErrors === null ? validate94.errors : vErrors.concat(validate94.errors);
+if(!(validate97(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
+vErrors = vErrors === null ? validate97.errors : vErrors.concat(validate97.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs210 === errors;
@@ -8043,8 +8356,8 @@ var valid0 = true;
 if(valid0){
 if(data["notification.read"] !== undefined){
 const _errs211 = errors;
-if(!(validate94(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
-vErrors = vErrors === null ? validate94.errors : vErrors.concat(validate94.errors);
+if(!(validate97(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
+vErrors = vErrors === null ? validate97.errors : vErrors.concat(validate97.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs211 === errors;
@@ -8058,7 +8371,7 @@ let data99 = data["notification.all_read"];
 const _errs212 = errors;
 if(errors === _errs212){
 if(!(data99 && typeof data99 == "object" && !Array.isArray(data99))){
-validate68.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8075,7 +8388,7 @@ if(errors === _errs214){
 if(data100 && typeof data100 == "object" && !Array.isArray(data100)){
 let missing22;
 if((data100.key === undefined) && (missing22 = "key")){
-validate68.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
+validate71.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
 return false;
 }
 else {
@@ -8085,12 +8398,12 @@ const _errs216 = errors;
 if(errors === _errs216){
 if(typeof data101 === "string"){
 if(data101.length > 512 && func2(data101) > 512){
-validate68.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate71.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8098,7 +8411,7 @@ return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8108,11 +8421,51 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["room.changed"] !== undefined){
+if(data["mcp_server.changed"] !== undefined){
+let data102 = data["mcp_server.changed"];
 const _errs218 = errors;
-if(!(validate83(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
-errors = vErrors.length;
+if(errors === _errs218){
+if(data102 && typeof data102 == "object" && !Array.isArray(data102)){
+let missing23;
+if((data102.name === undefined) && (missing23 = "name")){
+validate71.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
+return false;
+}
+else {
+if(data102.name !== undefined){
+let data103 = data102.name;
+const _errs221 = errors;
+if(errors === _errs221){
+if(typeof data103 === "string"){
+if(data103.length > 64 && func2(data103) > 64){
+validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data103.length < 1){
+validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern67.test(data103)){
+validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs218 === errors;
 }
@@ -8120,86 +8473,63 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs219 = errors;
-if(!(validate83(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs219 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.created"] !== undefined){
-let data104 = data["api_key.created"];
-const _errs220 = errors;
-if(errors === _errs220){
-if(!(data104 && typeof data104 == "object" && !Array.isArray(data104))){
-validate68.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data["mcp_server.deleted"] !== undefined){
+let data104 = data["mcp_server.deleted"];
+const _errs223 = errors;
+if(errors === _errs223){
+if(data104 && typeof data104 == "object" && !Array.isArray(data104)){
+let missing24;
+if((data104.name === undefined) && (missing24 = "name")){
+validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
 return false;
 }
-}
-var valid0 = _errs220 === errors;
-}
 else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data105 = data["api_key.changed"];
-const _errs222 = errors;
-if(errors === _errs222){
-if(!(data105 && typeof data105 == "object" && !Array.isArray(data105))){
-validate68.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs222 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data106 = data["api_key.rotated"];
-const _errs224 = errors;
-if(errors === _errs224){
-if(!(data106 && typeof data106 == "object" && !Array.isArray(data106))){
-validate68.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs224 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data107 = data["api_key.deleted"];
+if(data104.name !== undefined){
+let data105 = data104.name;
 const _errs226 = errors;
 if(errors === _errs226){
-if(!(data107 && typeof data107 == "object" && !Array.isArray(data107))){
-validate68.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(typeof data105 === "string"){
+if(data105.length > 64 && func2(data105) > 64){
+validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data105.length < 1){
+validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern67.test(data105)){
+validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
 }
-var valid0 = _errs226 === errors;
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs223 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.created"] !== undefined){
-let data108 = data["role.created"];
+if(data["room.changed"] !== undefined){
 const _errs228 = errors;
-if(errors === _errs228){
-if(!(data108 && typeof data108 == "object" && !Array.isArray(data108))){
-validate68.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate86(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs228 === errors;
 }
@@ -8207,12 +8537,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.changed"] !== undefined){
-let data109 = data["role.changed"];
+if(data["room.deleted"] !== undefined){
+const _errs229 = errors;
+if(!(validate86(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs229 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.created"] !== undefined){
+let data108 = data["api_key.created"];
 const _errs230 = errors;
 if(errors === _errs230){
-if(!(data109 && typeof data109 == "object" && !Array.isArray(data109))){
-validate68.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data108 && typeof data108 == "object" && !Array.isArray(data108))){
+validate71.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8222,12 +8564,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.deleted"] !== undefined){
-let data110 = data["role.deleted"];
+if(data["api_key.changed"] !== undefined){
+let data109 = data["api_key.changed"];
 const _errs232 = errors;
 if(errors === _errs232){
-if(!(data110 && typeof data110 == "object" && !Array.isArray(data110))){
-validate68.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data109 && typeof data109 == "object" && !Array.isArray(data109))){
+validate71.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8237,11 +8579,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.dead"] !== undefined){
+if(data["api_key.rotated"] !== undefined){
+let data110 = data["api_key.rotated"];
 const _errs234 = errors;
-if(!(validate99(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate99.errors : vErrors.concat(validate99.errors);
-errors = vErrors.length;
+if(errors === _errs234){
+if(!(data110 && typeof data110 == "object" && !Array.isArray(data110))){
+validate71.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs234 === errors;
 }
@@ -8249,23 +8594,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs235 = errors;
-if(!(validate99(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate99.errors : vErrors.concat(validate99.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs235 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.retried"] !== undefined){
+if(data["api_key.deleted"] !== undefined){
+let data111 = data["api_key.deleted"];
 const _errs236 = errors;
-if(!(validate99(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate99.errors : vErrors.concat(validate99.errors);
-errors = vErrors.length;
+if(errors === _errs236){
+if(!(data111 && typeof data111 == "object" && !Array.isArray(data111))){
+validate71.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs236 === errors;
 }
@@ -8273,67 +8609,55 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data114 = data["sign_in_provider.created"];
-const _errs237 = errors;
-if(errors === _errs237){
+if(data["role.created"] !== undefined){
+let data112 = data["role.created"];
+const _errs238 = errors;
+if(errors === _errs238){
+if(!(data112 && typeof data112 == "object" && !Array.isArray(data112))){
+validate71.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs238 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["role.changed"] !== undefined){
+let data113 = data["role.changed"];
+const _errs240 = errors;
+if(errors === _errs240){
+if(!(data113 && typeof data113 == "object" && !Array.isArray(data113))){
+validate71.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs240 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["role.deleted"] !== undefined){
+let data114 = data["role.deleted"];
+const _errs242 = errors;
+if(errors === _errs242){
 if(!(data114 && typeof data114 == "object" && !Array.isArray(data114))){
-validate68.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs237 === errors;
+var valid0 = _errs242 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data115 = data["sign_in_provider.changed"];
-const _errs239 = errors;
-if(errors === _errs239){
-if(!(data115 && typeof data115 == "object" && !Array.isArray(data115))){
-validate68.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs239 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data116 = data["sign_in_provider.deleted"];
-const _errs241 = errors;
-if(errors === _errs241){
-if(!(data116 && typeof data116 == "object" && !Array.isArray(data116))){
-validate68.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs241 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.changed"] !== undefined){
-const _errs243 = errors;
-if(!(validate83(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs243 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.deleted"] !== undefined){
+if(data["job.dead"] !== undefined){
 const _errs244 = errors;
-if(!(validate83(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+if(!(validate102(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs244 === errors;
@@ -8342,73 +8666,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.key_rotated"] !== undefined){
-let data119 = data["credential.key_rotated"];
+if(data["job.cancelled"] !== undefined){
 const _errs245 = errors;
-if(errors === _errs245){
-if(data119 && typeof data119 == "object" && !Array.isArray(data119)){
-let missing23;
-if(((data119.keyId === undefined) && (missing23 = "keyId")) || ((data119.count === undefined) && (missing23 = "count"))){
-validate68.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
-return false;
-}
-else {
-if(data119.keyId !== undefined){
-let data120 = data119.keyId;
-const _errs247 = errors;
-const _errs248 = errors;
-if(errors === _errs248){
-if(typeof data120 === "string"){
-if(data120.length > 64 && func2(data120) > 64){
-validate68.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data120.length < 1){
-validate68.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate68.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid57 = _errs247 === errors;
-}
-else {
-var valid57 = true;
-}
-if(valid57){
-if(data119.count !== undefined){
-let data121 = data119.count;
-const _errs250 = errors;
-const _errs251 = errors;
-if(!(((typeof data121 == "number") && (!(data121 % 1) && !isNaN(data121))) && (isFinite(data121)))){
-validate68.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs251){
-if((typeof data121 == "number") && (isFinite(data121))){
-if(data121 < 0 || isNaN(data121)){
-validate68.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
-var valid57 = _errs250 === errors;
-}
-else {
-var valid57 = true;
-}
-}
-}
-}
-else {
-validate68.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate102(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs245 === errors;
 }
@@ -8416,14 +8678,68 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["integration.connected"] !== undefined){
-let data122 = data["integration.connected"];
-const _errs253 = errors;
-if(errors === _errs253){
-if(!(data122 && typeof data122 == "object" && !Array.isArray(data122))){
-validate68.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data["job.retried"] !== undefined){
+const _errs246 = errors;
+if(!(validate102(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs246 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.created"] !== undefined){
+let data118 = data["sign_in_provider.created"];
+const _errs247 = errors;
+if(errors === _errs247){
+if(!(data118 && typeof data118 == "object" && !Array.isArray(data118))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
+}
+var valid0 = _errs247 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.changed"] !== undefined){
+let data119 = data["sign_in_provider.changed"];
+const _errs249 = errors;
+if(errors === _errs249){
+if(!(data119 && typeof data119 == "object" && !Array.isArray(data119))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs249 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data120 = data["sign_in_provider.deleted"];
+const _errs251 = errors;
+if(errors === _errs251){
+if(!(data120 && typeof data120 == "object" && !Array.isArray(data120))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs251 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs253 = errors;
+if(!(validate86(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs253 === errors;
 }
@@ -8431,12 +8747,83 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["integration.changed"] !== undefined){
-let data123 = data["integration.changed"];
+if(data["credential.deleted"] !== undefined){
+const _errs254 = errors;
+if(!(validate86(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs254 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.key_rotated"] !== undefined){
+let data123 = data["credential.key_rotated"];
 const _errs255 = errors;
 if(errors === _errs255){
-if(!(data123 && typeof data123 == "object" && !Array.isArray(data123))){
-validate68.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data123 && typeof data123 == "object" && !Array.isArray(data123)){
+let missing25;
+if(((data123.keyId === undefined) && (missing25 = "keyId")) || ((data123.count === undefined) && (missing25 = "count"))){
+validate71.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
+return false;
+}
+else {
+if(data123.keyId !== undefined){
+let data124 = data123.keyId;
+const _errs257 = errors;
+const _errs258 = errors;
+if(errors === _errs258){
+if(typeof data124 === "string"){
+if(data124.length > 64 && func2(data124) > 64){
+validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data124.length < 1){
+validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid61 = _errs257 === errors;
+}
+else {
+var valid61 = true;
+}
+if(valid61){
+if(data123.count !== undefined){
+let data125 = data123.count;
+const _errs260 = errors;
+const _errs261 = errors;
+if(!(((typeof data125 == "number") && (!(data125 % 1) && !isNaN(data125))) && (isFinite(data125)))){
+validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs261){
+if((typeof data125 == "number") && (isFinite(data125))){
+if(data125 < 0 || isNaN(data125)){
+validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid61 = _errs260 === errors;
+}
+else {
+var valid61 = true;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8446,224 +8833,254 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data124 = data["integration.disconnected"];
-const _errs257 = errors;
-if(errors === _errs257){
-if(!(data124 && typeof data124 == "object" && !Array.isArray(data124))){
-validate68.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data["integration.connected"] !== undefined){
+let data126 = data["integration.connected"];
+const _errs263 = errors;
+if(errors === _errs263){
+if(!(data126 && typeof data126 == "object" && !Array.isArray(data126))){
+validate71.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs257 === errors;
+var valid0 = _errs263 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["integration.changed"] !== undefined){
+let data127 = data["integration.changed"];
+const _errs265 = errors;
+if(errors === _errs265){
+if(!(data127 && typeof data127 == "object" && !Array.isArray(data127))){
+validate71.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs265 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["integration.disconnected"] !== undefined){
+let data128 = data["integration.disconnected"];
+const _errs267 = errors;
+if(errors === _errs267){
+if(!(data128 && typeof data128 == "object" && !Array.isArray(data128))){
+validate71.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs267 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["issue.created"] !== undefined){
-const _errs259 = errors;
-if(!(validate105(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate105.errors : vErrors.concat(validate105.errors);
+const _errs269 = errors;
+if(!(validate108(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs259 === errors;
+var valid0 = _errs269 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["comment.created"] !== undefined){
-const _errs260 = errors;
-if(!(validate105(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate105.errors : vErrors.concat(validate105.errors);
+const _errs270 = errors;
+if(!(validate108(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs260 === errors;
+var valid0 = _errs270 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.created"] !== undefined){
-const _errs261 = errors;
-if(!(validate105(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
-vErrors = vErrors === null ? validate105.errors : vErrors.concat(validate105.errors);
+const _errs271 = errors;
+if(!(validate108(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs261 === errors;
+var valid0 = _errs271 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.created"] !== undefined){
-let data128 = data["webhook.created"];
-const _errs262 = errors;
-if(errors === _errs262){
-if(!(data128 && typeof data128 == "object" && !Array.isArray(data128))){
-validate68.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+let data132 = data["webhook.created"];
+const _errs272 = errors;
+if(errors === _errs272){
+if(!(data132 && typeof data132 == "object" && !Array.isArray(data132))){
+validate71.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs262 === errors;
+var valid0 = _errs272 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.changed"] !== undefined){
-let data129 = data["webhook.changed"];
-const _errs264 = errors;
-if(errors === _errs264){
-if(!(data129 && typeof data129 == "object" && !Array.isArray(data129))){
-validate68.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+let data133 = data["webhook.changed"];
+const _errs274 = errors;
+if(errors === _errs274){
+if(!(data133 && typeof data133 == "object" && !Array.isArray(data133))){
+validate71.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs264 === errors;
+var valid0 = _errs274 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.rotated"] !== undefined){
-let data130 = data["webhook.rotated"];
-const _errs266 = errors;
-if(errors === _errs266){
-if(!(data130 && typeof data130 == "object" && !Array.isArray(data130))){
-validate68.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+let data134 = data["webhook.rotated"];
+const _errs276 = errors;
+if(errors === _errs276){
+if(!(data134 && typeof data134 == "object" && !Array.isArray(data134))){
+validate71.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs266 === errors;
+var valid0 = _errs276 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.disabled"] !== undefined){
-let data131 = data["webhook.disabled"];
-const _errs268 = errors;
-if(errors === _errs268){
-if(data131 && typeof data131 == "object" && !Array.isArray(data131)){
-let missing24;
-if(((data131.reason === undefined) && (missing24 = "reason")) || ((data131.owner === undefined) && (missing24 = "owner"))){
-validate68.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
+let data135 = data["webhook.disabled"];
+const _errs278 = errors;
+if(errors === _errs278){
+if(data135 && typeof data135 == "object" && !Array.isArray(data135)){
+let missing26;
+if(((data135.reason === undefined) && (missing26 = "reason")) || ((data135.owner === undefined) && (missing26 = "owner"))){
+validate71.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
 return false;
 }
 else {
-if(data131.reason !== undefined){
-let data132 = data131.reason;
-const _errs270 = errors;
-if(typeof data132 !== "string"){
-validate68.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(data135.reason !== undefined){
+let data136 = data135.reason;
+const _errs280 = errors;
+if(typeof data136 !== "string"){
+validate71.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data132 === "gone") || (data132 === "failing"))){
-validate68.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema107.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
+if(!((data136 === "gone") || (data136 === "failing"))){
+validate71.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema112.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid60 = _errs270 === errors;
+var valid64 = _errs280 === errors;
 }
 else {
-var valid60 = true;
+var valid64 = true;
 }
-if(valid60){
-if(data131.owner !== undefined){
-let data133 = data131.owner;
-const _errs272 = errors;
-const _errs273 = errors;
-if(errors === _errs273){
-if(typeof data133 === "string"){
-if(data133.length > 255 && func2(data133) > 255){
-validate68.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+if(valid64){
+if(data135.owner !== undefined){
+let data137 = data135.owner;
+const _errs282 = errors;
+const _errs283 = errors;
+if(errors === _errs283){
+if(typeof data137 === "string"){
+if(data137.length > 255 && func2(data137) > 255){
+validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data133.length < 1){
-validate68.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+if(data137.length < 1){
+validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
-}
-}
-}
-else {
-validate68.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid60 = _errs272 === errors;
-}
-else {
-var valid60 = true;
-}
 }
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
-var valid0 = _errs268 === errors;
+var valid64 = _errs282 === errors;
+}
+else {
+var valid64 = true;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs278 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data134 = data["webhook.tested"];
-const _errs275 = errors;
-if(errors === _errs275){
-if(!(data134 && typeof data134 == "object" && !Array.isArray(data134))){
-validate68.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+let data138 = data["webhook.tested"];
+const _errs285 = errors;
+if(errors === _errs285){
+if(!(data138 && typeof data138 == "object" && !Array.isArray(data138))){
+validate71.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs275 === errors;
+var valid0 = _errs285 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data135 = data["webhook.deleted"];
-const _errs277 = errors;
-if(errors === _errs277){
-if(!(data135 && typeof data135 == "object" && !Array.isArray(data135))){
-validate68.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+let data139 = data["webhook.deleted"];
+const _errs287 = errors;
+if(errors === _errs287){
+if(!(data139 && typeof data139 == "object" && !Array.isArray(data139))){
+validate71.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs277 === errors;
+var valid0 = _errs287 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data136 = data["credits.granted"];
-const _errs279 = errors;
-if(errors === _errs279){
-if(data136 && typeof data136 == "object" && !Array.isArray(data136)){
-let missing25;
-if((data136.amount === undefined) && (missing25 = "amount")){
-validate68.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
+let data140 = data["credits.granted"];
+const _errs289 = errors;
+if(errors === _errs289){
+if(data140 && typeof data140 == "object" && !Array.isArray(data140)){
+let missing27;
+if((data140.amount === undefined) && (missing27 = "amount")){
+validate71.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
 return false;
 }
 else {
-if(data136.amount !== undefined){
-let data137 = data136.amount;
-const _errs282 = errors;
-if(errors === _errs282){
-if(typeof data137 === "string"){
-if(!pattern4.test(data137)){
-validate68.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
+if(data140.amount !== undefined){
+let data141 = data140.amount;
+const _errs292 = errors;
+if(errors === _errs292){
+if(typeof data141 === "string"){
+if(!pattern4.test(data141)){
+validate71.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8671,102 +9088,22 @@ return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs279 === errors;
+var valid0 = _errs289 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data138 = data["budget.changed"];
-const _errs284 = errors;
-if(errors === _errs284){
-if(!(data138 && typeof data138 == "object" && !Array.isArray(data138))){
-validate68.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs284 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["budget.exceeded"] !== undefined){
-let data139 = data["budget.exceeded"];
-const _errs286 = errors;
-if(errors === _errs286){
-if(data139 && typeof data139 == "object" && !Array.isArray(data139)){
-let missing26;
-if((data139.period === undefined) && (missing26 = "period")){
-validate68.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
-return false;
-}
-else {
-if(data139.period !== undefined){
-let data140 = data139.period;
-if(typeof data140 !== "string"){
-validate68.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!((data140 === "day") || (data140 === "month"))){
-validate68.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema107.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-}
-}
-}
-else {
-validate68.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs286 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.created"] !== undefined){
-let data141 = data["automation.created"];
-const _errs290 = errors;
-if(errors === _errs290){
-if(!(data141 && typeof data141 == "object" && !Array.isArray(data141))){
-validate68.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs290 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.changed"] !== undefined){
-let data142 = data["automation.changed"];
-const _errs292 = errors;
-if(errors === _errs292){
-if(!(data142 && typeof data142 == "object" && !Array.isArray(data142))){
-validate68.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs292 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.paused"] !== undefined){
-let data143 = data["automation.paused"];
+let data142 = data["budget.changed"];
 const _errs294 = errors;
 if(errors === _errs294){
-if(!(data143 && typeof data143 == "object" && !Array.isArray(data143))){
-validate68.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data142 && typeof data142 == "object" && !Array.isArray(data142))){
+validate71.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8776,12 +9113,32 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.resumed"] !== undefined){
-let data144 = data["automation.resumed"];
+if(data["budget.exceeded"] !== undefined){
+let data143 = data["budget.exceeded"];
 const _errs296 = errors;
 if(errors === _errs296){
-if(!(data144 && typeof data144 == "object" && !Array.isArray(data144))){
-validate68.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data143 && typeof data143 == "object" && !Array.isArray(data143)){
+let missing28;
+if((data143.period === undefined) && (missing28 = "period")){
+validate71.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
+return false;
+}
+else {
+if(data143.period !== undefined){
+let data144 = data143.period;
+if(typeof data144 !== "string"){
+validate71.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data144 === "day") || (data144 === "month"))){
+validate71.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema112.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8791,78 +9148,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.deleted"] !== undefined){
-let data145 = data["automation.deleted"];
-const _errs298 = errors;
-if(errors === _errs298){
-if(!(data145 && typeof data145 == "object" && !Array.isArray(data145))){
-validate68.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs298 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.created"] !== undefined){
-let data146 = data["automation_run.created"];
+if(data["automation.created"] !== undefined){
+let data145 = data["automation.created"];
 const _errs300 = errors;
 if(errors === _errs300){
-if(data146 && typeof data146 == "object" && !Array.isArray(data146)){
-let missing27;
-if(((data146.runId === undefined) && (missing27 = "runId")) || ((data146.cause === undefined) && (missing27 = "cause"))){
-validate68.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
-return false;
-}
-else {
-if(data146.runId !== undefined){
-let data147 = data146.runId;
-const _errs302 = errors;
-const _errs303 = errors;
-if(typeof data147 === "string"){
-func3(data147, data146, "runId");
-}
-if(errors === _errs303){
-if(typeof data147 === "string"){
-if(!pattern0.test(data147)){
-validate68.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate68.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid65 = _errs302 === errors;
-}
-else {
-var valid65 = true;
-}
-if(valid65){
-if(data146.cause !== undefined){
-let data148 = data146.cause;
-const _errs305 = errors;
-if(typeof data148 !== "string"){
-validate68.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((((data148 === "schedule") || (data148 === "interval")) || (data148 === "event")) || (data148 === "webhook")) || (data148 === "user"))){
-validate68.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema173.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid65 = _errs305 === errors;
-}
-else {
-var valid65 = true;
-}
-}
-}
-}
-else {
-validate68.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data145 && typeof data145 == "object" && !Array.isArray(data145))){
+validate71.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8872,11 +9163,59 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.started"] !== undefined){
+if(data["automation.changed"] !== undefined){
+let data146 = data["automation.changed"];
+const _errs302 = errors;
+if(errors === _errs302){
+if(!(data146 && typeof data146 == "object" && !Array.isArray(data146))){
+validate71.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs302 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.paused"] !== undefined){
+let data147 = data["automation.paused"];
+const _errs304 = errors;
+if(errors === _errs304){
+if(!(data147 && typeof data147 == "object" && !Array.isArray(data147))){
+validate71.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs304 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.resumed"] !== undefined){
+let data148 = data["automation.resumed"];
+const _errs306 = errors;
+if(errors === _errs306){
+if(!(data148 && typeof data148 == "object" && !Array.isArray(data148))){
+validate71.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs306 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.deleted"] !== undefined){
+let data149 = data["automation.deleted"];
 const _errs308 = errors;
-if(!(validate109(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
-vErrors = vErrors === null ? validate109.errors : vErrors.concat(validate109.errors);
-errors = vErrors.length;
+if(errors === _errs308){
+if(!(data149 && typeof data149 == "object" && !Array.isArray(data149))){
+validate71.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs308 === errors;
 }
@@ -8884,70 +9223,63 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.waiting"] !== undefined){
-const _errs309 = errors;
-if(!(validate109(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
-vErrors = vErrors === null ? validate109.errors : vErrors.concat(validate109.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs309 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.decided"] !== undefined){
-let data151 = data["automation_run.decided"];
+if(data["automation_run.created"] !== undefined){
+let data150 = data["automation_run.created"];
 const _errs310 = errors;
 if(errors === _errs310){
-if(data151 && typeof data151 == "object" && !Array.isArray(data151)){
-let missing28;
-if(((data151.runId === undefined) && (missing28 = "runId")) || ((data151.approved === undefined) && (missing28 = "approved"))){
-validate68.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
+if(data150 && typeof data150 == "object" && !Array.isArray(data150)){
+let missing29;
+if(((data150.runId === undefined) && (missing29 = "runId")) || ((data150.cause === undefined) && (missing29 = "cause"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
 return false;
 }
 else {
-if(data151.runId !== undefined){
-let data152 = data151.runId;
+if(data150.runId !== undefined){
+let data151 = data150.runId;
 const _errs312 = errors;
 const _errs313 = errors;
-if(typeof data152 === "string"){
-func3(data152, data151, "runId");
+if(typeof data151 === "string"){
+func3(data151, data150, "runId");
 }
 if(errors === _errs313){
-if(typeof data152 === "string"){
-if(!pattern0.test(data152)){
-validate68.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+if(typeof data151 === "string"){
+if(!pattern0.test(data151)){
+validate71.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
-var valid68 = _errs312 === errors;
+var valid69 = _errs312 === errors;
 }
 else {
-var valid68 = true;
+var valid69 = true;
 }
-if(valid68){
-if(data151.approved !== undefined){
+if(valid69){
+if(data150.cause !== undefined){
+let data152 = data150.cause;
 const _errs315 = errors;
-if(typeof data151.approved !== "boolean"){
-validate68.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+if(typeof data152 !== "string"){
+validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid68 = _errs315 === errors;
+if(!(((((data152 === "schedule") || (data152 === "interval")) || (data152 === "event")) || (data152 === "webhook")) || (data152 === "user"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema180.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid69 = _errs315 === errors;
 }
 else {
-var valid68 = true;
+var valid69 = true;
 }
 }
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8957,77 +9289,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.succeeded"] !== undefined){
-const _errs317 = errors;
-if(!(validate109(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
-vErrors = vErrors === null ? validate109.errors : vErrors.concat(validate109.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs317 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.failed"] !== undefined){
-let data155 = data["automation_run.failed"];
+if(data["automation_run.started"] !== undefined){
 const _errs318 = errors;
-if(errors === _errs318){
-if(data155 && typeof data155 == "object" && !Array.isArray(data155)){
-let missing29;
-if(((data155.runId === undefined) && (missing29 = "runId")) || ((data155.code === undefined) && (missing29 = "code"))){
-validate68.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
-return false;
-}
-else {
-if(data155.runId !== undefined){
-let data156 = data155.runId;
-const _errs320 = errors;
-const _errs321 = errors;
-if(typeof data156 === "string"){
-func3(data156, data155, "runId");
-}
-if(errors === _errs321){
-if(typeof data156 === "string"){
-if(!pattern0.test(data156)){
-validate68.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate68.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid70 = _errs320 === errors;
-}
-else {
-var valid70 = true;
-}
-if(valid70){
-if(data155.code !== undefined){
-let data157 = data155.code;
-const _errs323 = errors;
-if(typeof data157 !== "string"){
-validate68.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data157 === "INVALID_JSON") || (data157 === "INVALID_MESSAGE")) || (data157 === "INVALID_REQUEST")) || (data157 === "METHOD_NOT_FOUND")) || (data157 === "REQUEST_CANCELLED")) || (data157 === "MESSAGE_TOO_LARGE")) || (data157 === "UNAUTHENTICATED")) || (data157 === "AUTH_FAILED")) || (data157 === "AUTH_TIMEOUT")) || (data157 === "AUTH_RATE_LIMITED")) || (data157 === "FORBIDDEN")) || (data157 === "STEP_UP_REQUIRED")) || (data157 === "RATE_LIMITED")) || (data157 === "PROTOCOL_VERSION_MISMATCH")) || (data157 === "SESSION_NOT_FOUND")) || (data157 === "SESSION_ARCHIVED")) || (data157 === "INVALID_STATE")) || (data157 === "TURN_IN_PROGRESS")) || (data157 === "NO_ACTIVE_TURN")) || (data157 === "QUESTION_NOT_FOUND")) || (data157 === "FILE_NOT_FOUND")) || (data157 === "ITERATION_NOT_FOUND")) || (data157 === "PATH_OUTSIDE_WORKSPACE")) || (data157 === "FILE_TOO_LARGE")) || (data157 === "RANGE_NOT_SATISFIABLE")) || (data157 === "QUOTA_EXCEEDED")) || (data157 === "UNSUPPORTED_MEDIA_TYPE")) || (data157 === "OBJECTS_UNAVAILABLE")) || (data157 === "QUEUE_FULL")) || (data157 === "TURN_NOT_QUEUED")) || (data157 === "AGENT_NOT_FOUND")) || (data157 === "AGENT_UNAVAILABLE")) || (data157 === "AGENT_FAILED")) || (data157 === "UPSTREAM_TIMEOUT")) || (data157 === "GATEWAY_RESTARTED")) || (data157 === "INSUFFICIENT_CREDITS")) || (data157 === "BUDGET_EXCEEDED")) || (data157 === "ROOM_NOT_FOUND")) || (data157 === "ROOM_EXISTS")) || (data157 === "ROOM_FULL")) || (data157 === "JOIN_DENIED")) || (data157 === "EVENT_NOT_ALLOWED")) || (data157 === "VALIDATION_FAILED")) || (data157 === "MEMBER_NOT_FOUND")) || (data157 === "LAST_OWNER")) || (data157 === "TENANT_SUSPENDED")) || (data157 === "TENANT_ARCHIVED")) || (data157 === "NOT_FOUND")) || (data157 === "CONFLICT")) || (data157 === "VERSION_CONFLICT")) || (data157 === "PRECONDITION_FAILED")) || (data157 === "INTEGRATION_NOT_CONNECTED")) || (data157 === "INTEGRATION_REFUSED")) || (data157 === "INTEGRATION_UNAVAILABLE")) || (data157 === "CONFIG_UNAVAILABLE")) || (data157 === "COMPACTED")) || (data157 === "SLOW_CONSUMER")) || (data157 === "SHUTTING_DOWN")) || (data157 === "OWNER_UNAVAILABLE")) || (data157 === "OUTCOME_UNKNOWN")) || (data157 === "INTERNAL"))){
-validate68.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid70 = _errs323 === errors;
-}
-else {
-var valid70 = true;
-}
-}
-}
-}
-else {
-validate68.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate112(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
+vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs318 === errors;
 }
@@ -9035,22 +9301,83 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.cancelled"] !== undefined){
-const _errs326 = errors;
-if(!(validate109(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
-vErrors = vErrors === null ? validate109.errors : vErrors.concat(validate109.errors);
+if(data["automation_run.waiting"] !== undefined){
+const _errs319 = errors;
+if(!(validate112(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs326 === errors;
+var valid0 = _errs319 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.created"] !== undefined){
+if(data["automation_run.decided"] !== undefined){
+let data155 = data["automation_run.decided"];
+const _errs320 = errors;
+if(errors === _errs320){
+if(data155 && typeof data155 == "object" && !Array.isArray(data155)){
+let missing30;
+if(((data155.runId === undefined) && (missing30 = "runId")) || ((data155.approved === undefined) && (missing30 = "approved"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
+return false;
+}
+else {
+if(data155.runId !== undefined){
+let data156 = data155.runId;
+const _errs322 = errors;
+const _errs323 = errors;
+if(typeof data156 === "string"){
+func3(data156, data155, "runId");
+}
+if(errors === _errs323){
+if(typeof data156 === "string"){
+if(!pattern0.test(data156)){
+validate71.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid72 = _errs322 === errors;
+}
+else {
+var valid72 = true;
+}
+if(valid72){
+if(data155.approved !== undefined){
+const _errs325 = errors;
+if(typeof data155.approved !== "boolean"){
+validate71.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid72 = _errs325 === errors;
+}
+else {
+var valid72 = true;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs320 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.succeeded"] !== undefined){
 const _errs327 = errors;
-if(!(validate114(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
-vErrors = vErrors === null ? validate114.errors : vErrors.concat(validate114.errors);
+if(!(validate112(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
+vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs327 === errors;
@@ -9059,11 +9386,65 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.completed"] !== undefined){
+if(data["automation_run.failed"] !== undefined){
+let data159 = data["automation_run.failed"];
 const _errs328 = errors;
-if(!(validate116(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
-vErrors = vErrors === null ? validate116.errors : vErrors.concat(validate116.errors);
-errors = vErrors.length;
+if(errors === _errs328){
+if(data159 && typeof data159 == "object" && !Array.isArray(data159)){
+let missing31;
+if(((data159.runId === undefined) && (missing31 = "runId")) || ((data159.code === undefined) && (missing31 = "code"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
+return false;
+}
+else {
+if(data159.runId !== undefined){
+let data160 = data159.runId;
+const _errs330 = errors;
+const _errs331 = errors;
+if(typeof data160 === "string"){
+func3(data160, data159, "runId");
+}
+if(errors === _errs331){
+if(typeof data160 === "string"){
+if(!pattern0.test(data160)){
+validate71.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid74 = _errs330 === errors;
+}
+else {
+var valid74 = true;
+}
+if(valid74){
+if(data159.code !== undefined){
+let data161 = data159.code;
+const _errs333 = errors;
+if(typeof data161 !== "string"){
+validate71.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data161 === "INVALID_JSON") || (data161 === "INVALID_MESSAGE")) || (data161 === "INVALID_REQUEST")) || (data161 === "METHOD_NOT_FOUND")) || (data161 === "REQUEST_CANCELLED")) || (data161 === "MESSAGE_TOO_LARGE")) || (data161 === "UNAUTHENTICATED")) || (data161 === "AUTH_FAILED")) || (data161 === "AUTH_TIMEOUT")) || (data161 === "AUTH_RATE_LIMITED")) || (data161 === "FORBIDDEN")) || (data161 === "STEP_UP_REQUIRED")) || (data161 === "RATE_LIMITED")) || (data161 === "PROTOCOL_VERSION_MISMATCH")) || (data161 === "SESSION_NOT_FOUND")) || (data161 === "SESSION_ARCHIVED")) || (data161 === "INVALID_STATE")) || (data161 === "TURN_IN_PROGRESS")) || (data161 === "NO_ACTIVE_TURN")) || (data161 === "QUESTION_NOT_FOUND")) || (data161 === "FILE_NOT_FOUND")) || (data161 === "ITERATION_NOT_FOUND")) || (data161 === "PATH_OUTSIDE_WORKSPACE")) || (data161 === "FILE_TOO_LARGE")) || (data161 === "RANGE_NOT_SATISFIABLE")) || (data161 === "QUOTA_EXCEEDED")) || (data161 === "UNSUPPORTED_MEDIA_TYPE")) || (data161 === "OBJECTS_UNAVAILABLE")) || (data161 === "QUEUE_FULL")) || (data161 === "TURN_NOT_QUEUED")) || (data161 === "AGENT_NOT_FOUND")) || (data161 === "AGENT_UNAVAILABLE")) || (data161 === "AGENT_FAILED")) || (data161 === "UPSTREAM_TIMEOUT")) || (data161 === "GATEWAY_RESTARTED")) || (data161 === "INSUFFICIENT_CREDITS")) || (data161 === "BUDGET_EXCEEDED")) || (data161 === "ROOM_NOT_FOUND")) || (data161 === "ROOM_EXISTS")) || (data161 === "ROOM_FULL")) || (data161 === "JOIN_DENIED")) || (data161 === "EVENT_NOT_ALLOWED")) || (data161 === "VALIDATION_FAILED")) || (data161 === "MEMBER_NOT_FOUND")) || (data161 === "LAST_OWNER")) || (data161 === "TENANT_SUSPENDED")) || (data161 === "TENANT_ARCHIVED")) || (data161 === "NOT_FOUND")) || (data161 === "CONFLICT")) || (data161 === "VERSION_CONFLICT")) || (data161 === "PRECONDITION_FAILED")) || (data161 === "INTEGRATION_NOT_CONNECTED")) || (data161 === "INTEGRATION_REFUSED")) || (data161 === "INTEGRATION_UNAVAILABLE")) || (data161 === "CONFIG_UNAVAILABLE")) || (data161 === "COMPACTED")) || (data161 === "SLOW_CONSUMER")) || (data161 === "SHUTTING_DOWN")) || (data161 === "OWNER_UNAVAILABLE")) || (data161 === "OUTCOME_UNKNOWN")) || (data161 === "INTERNAL"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid74 = _errs333 === errors;
+}
+else {
+var valid74 = true;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs328 === errors;
 }
@@ -9071,86 +9452,34 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.failed"] !== undefined){
-let data161 = data["export.failed"];
-const _errs329 = errors;
-if(errors === _errs329){
-if(!(data161 && typeof data161 == "object" && !Array.isArray(data161))){
-validate68.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs329 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["import.created"] !== undefined){
-let data162 = data["import.created"];
-const _errs331 = errors;
-if(errors === _errs331){
-if(data162 && typeof data162 == "object" && !Array.isArray(data162)){
-let missing30;
-if(((data162.fileId === undefined) && (missing30 = "fileId")) || ((data162.dryRun === undefined) && (missing30 = "dryRun"))){
-validate68.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
-return false;
-}
-else {
-if(data162.fileId !== undefined){
-let data163 = data162.fileId;
-const _errs333 = errors;
-const _errs334 = errors;
-if(typeof data163 === "string"){
-func3(data163, data162, "fileId");
-}
-if(errors === _errs334){
-if(typeof data163 === "string"){
-if(!pattern0.test(data163)){
-validate68.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate68.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid73 = _errs333 === errors;
-}
-else {
-var valid73 = true;
-}
-if(valid73){
-if(data162.dryRun !== undefined){
+if(data["automation_run.cancelled"] !== undefined){
 const _errs336 = errors;
-if(typeof data162.dryRun !== "boolean"){
-validate68.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
+if(!(validate112(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
+vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
+errors = vErrors.length;
 }
-var valid73 = _errs336 === errors;
-}
-else {
-var valid73 = true;
-}
-}
-}
-}
-else {
-validate68.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs331 === errors;
+var valid0 = _errs336 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["import.completed"] !== undefined){
+if(data["export.created"] !== undefined){
+const _errs337 = errors;
+if(!(validate117(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
+vErrors = vErrors === null ? validate117.errors : vErrors.concat(validate117.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs337 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.completed"] !== undefined){
 const _errs338 = errors;
-if(!(validate116(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
-vErrors = vErrors === null ? validate116.errors : vErrors.concat(validate116.errors);
+if(!(validate119(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
+vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs338 === errors;
@@ -9159,16 +9488,104 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["import.failed"] !== undefined){
-let data166 = data["import.failed"];
+if(data["export.failed"] !== undefined){
+let data165 = data["export.failed"];
 const _errs339 = errors;
 if(errors === _errs339){
-if(!(data166 && typeof data166 == "object" && !Array.isArray(data166))){
-validate68.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data165 && typeof data165 == "object" && !Array.isArray(data165))){
+validate71.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
 var valid0 = _errs339 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["import.created"] !== undefined){
+let data166 = data["import.created"];
+const _errs341 = errors;
+if(errors === _errs341){
+if(data166 && typeof data166 == "object" && !Array.isArray(data166)){
+let missing32;
+if(((data166.fileId === undefined) && (missing32 = "fileId")) || ((data166.dryRun === undefined) && (missing32 = "dryRun"))){
+validate71.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
+return false;
+}
+else {
+if(data166.fileId !== undefined){
+let data167 = data166.fileId;
+const _errs343 = errors;
+const _errs344 = errors;
+if(typeof data167 === "string"){
+func3(data167, data166, "fileId");
+}
+if(errors === _errs344){
+if(typeof data167 === "string"){
+if(!pattern0.test(data167)){
+validate71.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid77 = _errs343 === errors;
+}
+else {
+var valid77 = true;
+}
+if(valid77){
+if(data166.dryRun !== undefined){
+const _errs346 = errors;
+if(typeof data166.dryRun !== "boolean"){
+validate71.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid77 = _errs346 === errors;
+}
+else {
+var valid77 = true;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs341 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["import.completed"] !== undefined){
+const _errs348 = errors;
+if(!(validate119(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
+vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs348 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["import.failed"] !== undefined){
+let data170 = data["import.failed"];
+const _errs349 = errors;
+if(errors === _errs349){
+if(!(data170 && typeof data170 == "object" && !Array.isArray(data170))){
+validate71.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs349 === errors;
 }
 else {
 var valid0 = true;
@@ -9283,20 +9700,22 @@ var valid0 = true;
 }
 }
 }
+}
+}
 else {
-validate68.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate68.errors = vErrors;
+validate71.errors = vErrors;
 return errors === 0;
 }
 
-export const PushMessage = validate119;
-const schema185 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
-const schema186 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
+export const PushMessage = validate122;
+const schema192 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
+const schema193 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
 
-function validate119(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate122(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PushMessage" */;
 let vErrors = null;
 let errors = 0;
@@ -9304,7 +9723,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((((data.tag === undefined) && (missing0 = "tag")) || ((data.closed === undefined) && (missing0 = "closed"))) || ((data.title === undefined) && (missing0 = "title"))) || ((data.text === undefined) && (missing0 = "text"))) || ((data.subject === undefined) && (missing0 = "subject"))){
-validate119.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate122.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9314,12 +9733,12 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 1024 && func2(data0) > 1024){
-validate119.errors = [{instancePath:instancePath+"/tag",schemaPath:"#/properties/tag/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1024 characters"}];
+validate122.errors = [{instancePath:instancePath+"/tag",schemaPath:"#/properties/tag/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1024 characters"}];
 return false;
 }
 }
 else {
-validate119.errors = [{instancePath:instancePath+"/tag",schemaPath:"#/properties/tag/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate122.errors = [{instancePath:instancePath+"/tag",schemaPath:"#/properties/tag/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9332,7 +9751,7 @@ if(valid0){
 if(data.closed !== undefined){
 const _errs3 = errors;
 if(typeof data.closed !== "boolean"){
-validate119.errors = [{instancePath:instancePath+"/closed",schemaPath:"#/properties/closed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate122.errors = [{instancePath:instancePath+"/closed",schemaPath:"#/properties/closed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs3 === errors;
@@ -9347,12 +9766,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data2 === "string"){
 if(data2.length > 200 && func2(data2) > 200){
-validate119.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate122.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 }
 else {
-validate119.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate122.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9368,12 +9787,12 @@ const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data3 === "string"){
 if(data3.length > 4096 && func2(data3) > 4096){
-validate119.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+validate122.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 }
 else {
-validate119.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate122.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9389,12 +9808,12 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data4 === "string"){
 if(data4.length > 512 && func2(data4) > 512){
-validate119.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate122.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 }
 else {
-validate119.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate122.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9410,12 +9829,12 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data5 === "string"){
 if(data5.length > 2048 && func2(data5) > 2048){
-validate119.errors = [{instancePath:instancePath+"/answerPath",schemaPath:"#/properties/answerPath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
+validate122.errors = [{instancePath:instancePath+"/answerPath",schemaPath:"#/properties/answerPath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
 return false;
 }
 }
 else {
-validate119.errors = [{instancePath:instancePath+"/answerPath",schemaPath:"#/properties/answerPath/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate122.errors = [{instancePath:instancePath+"/answerPath",schemaPath:"#/properties/answerPath/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9431,7 +9850,7 @@ const _errs13 = errors;
 if(errors === _errs13){
 if(Array.isArray(data6)){
 if(data6.length > 2){
-validate119.errors = [{instancePath:instancePath+"/choices",schemaPath:"#/properties/choices/maxItems",keyword:"maxItems",params:{limit: 2},message:"must NOT have more than 2 items"}];
+validate122.errors = [{instancePath:instancePath+"/choices",schemaPath:"#/properties/choices/maxItems",keyword:"maxItems",params:{limit: 2},message:"must NOT have more than 2 items"}];
 return false;
 }
 else {
@@ -9445,7 +9864,7 @@ if(errors === _errs16){
 if(data7 && typeof data7 == "object" && !Array.isArray(data7)){
 let missing1;
 if(((data7.label === undefined) && (missing1 = "label")) || ((data7.value === undefined) && (missing1 = "value"))){
-validate119.errors = [{instancePath:instancePath+"/choices/" + i0,schemaPath:"spec://protocol/#/$defs/PushChoice/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+validate122.errors = [{instancePath:instancePath+"/choices/" + i0,schemaPath:"spec://protocol/#/$defs/PushChoice/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
 }
 else {
@@ -9455,12 +9874,12 @@ const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data8 === "string"){
 if(data8.length > 64 && func2(data8) > 64){
-validate119.errors = [{instancePath:instancePath+"/choices/" + i0+"/label",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/label/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate122.errors = [{instancePath:instancePath+"/choices/" + i0+"/label",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/label/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 }
 else {
-validate119.errors = [{instancePath:instancePath+"/choices/" + i0+"/label",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/label/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate122.errors = [{instancePath:instancePath+"/choices/" + i0+"/label",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/label/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9476,12 +9895,12 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data9 === "string"){
 if(data9.length > 16 && func2(data9) > 16){
-validate119.errors = [{instancePath:instancePath+"/choices/" + i0+"/value",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/value/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16 characters"}];
+validate122.errors = [{instancePath:instancePath+"/choices/" + i0+"/value",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/value/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16 characters"}];
 return false;
 }
 }
 else {
-validate119.errors = [{instancePath:instancePath+"/choices/" + i0+"/value",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/value/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate122.errors = [{instancePath:instancePath+"/choices/" + i0+"/value",schemaPath:"spec://protocol/#/$defs/PushChoice/properties/value/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9494,7 +9913,7 @@ var valid3 = true;
 }
 }
 else {
-validate119.errors = [{instancePath:instancePath+"/choices/" + i0,schemaPath:"spec://protocol/#/$defs/PushChoice/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate122.errors = [{instancePath:instancePath+"/choices/" + i0,schemaPath:"spec://protocol/#/$defs/PushChoice/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9506,7 +9925,7 @@ break;
 }
 }
 else {
-validate119.errors = [{instancePath:instancePath+"/choices",schemaPath:"#/properties/choices/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate122.errors = [{instancePath:instancePath+"/choices",schemaPath:"#/properties/choices/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -9524,32 +9943,32 @@ var valid0 = true;
 }
 }
 else {
-validate119.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate122.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate119.errors = vErrors;
+validate122.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsFile = validate120;
-const schema187 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
-const schema188 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
-const schema189 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
-const schema190 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
-const schema191 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
-const schema192 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
-const schema207 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
-const schema208 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
-const schema193 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
+export const RoomsFile = validate123;
+const schema194 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
+const schema195 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
+const schema196 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
+const schema197 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
+const schema198 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
+const schema199 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
+const schema214 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
+const schema215 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
+const schema200 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
 
-function validate122(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate125(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 1000){
-validate122.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+validate125.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
 return false;
 }
 else {
@@ -9562,18 +9981,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func2(data0) > 255){
-validate122.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate125.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate122.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate125.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate122.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate125.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9585,25 +10004,25 @@ break;
 }
 }
 else {
-validate122.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate125.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate122.errors = vErrors;
+validate125.errors = vErrors;
 return errors === 0;
 }
 
-const schema195 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema196 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
-const pattern77 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
+const schema202 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema203 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const pattern79 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
 
-function validate124(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate127(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 100){
-validate124.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+validate127.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
@@ -9616,24 +10035,24 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 64 && func2(data0) > 64){
-validate124.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate127.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate124.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate127.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern77.test(data0)){
-validate124.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
+if(!pattern79.test(data0)){
+validate127.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate124.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate127.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9645,26 +10064,26 @@ break;
 }
 }
 else {
-validate124.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate127.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate124.errors = vErrors;
+validate127.errors = vErrors;
 return errors === 0;
 }
 
-const schema197 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
-const schema198 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
-const schema201 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
+const schema204 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
+const schema205 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
+const schema208 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
 
-function validate127(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate130(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate127.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate130.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9675,24 +10094,24 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 64 && func2(data0) > 64){
-validate127.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate130.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate127.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate130.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern77.test(data0)){
-validate127.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
+if(!pattern79.test(data0)){
+validate130.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate127.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate130.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9709,12 +10128,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 2000 && func2(data1) > 2000){
-validate127.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate130.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate127.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate130.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9728,14 +10147,14 @@ if(data.schema !== undefined){
 let data2 = data.schema;
 const _errs7 = errors;
 if((typeof data2 !== "string" || data2.length > 2730) && func8(data2) > 16384){
-validate127.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+validate130.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
 if(errors === _errs7){
 if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
 }
 else {
-validate127.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate130.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9753,14 +10172,14 @@ if(errors === _errs11){
 if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
 let missing1;
 if(((data3.enabled === undefined) && (missing1 = "enabled")) || ((data3.limit === undefined) && (missing1 = "limit"))){
-validate127.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+validate130.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
 }
 else {
 if(data3.enabled !== undefined){
 const _errs13 = errors;
 if(typeof data3.enabled !== "boolean"){
-validate127.errors = [{instancePath:instancePath+"/history/enabled",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/enabled/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate130.errors = [{instancePath:instancePath+"/history/enabled",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/enabled/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid4 = _errs13 === errors;
@@ -9773,18 +10192,18 @@ if(data3.limit !== undefined){
 let data5 = data3.limit;
 const _errs15 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-validate127.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate130.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs15){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 100000 || isNaN(data5)){
-validate127.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000},message:"must be <= 100000"}];
+validate130.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000},message:"must be <= 100000"}];
 return false;
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-validate127.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate130.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -9799,7 +10218,7 @@ var valid4 = true;
 }
 }
 else {
-validate127.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate130.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9814,22 +10233,22 @@ var valid0 = true;
 }
 }
 else {
-validate127.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate130.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate127.errors = vErrors;
+validate130.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate126(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate129(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 50){
-validate126.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+validate129.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
@@ -9837,8 +10256,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate127(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate127.errors : vErrors.concat(validate127.errors);
+if(!(validate130(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate130.errors : vErrors.concat(validate130.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -9849,27 +10268,27 @@ break;
 }
 }
 else {
-validate126.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate129.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate126.errors = vErrors;
+validate129.errors = vErrors;
 return errors === 0;
 }
 
-const schema202 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
-const schema203 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
-const schema206 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
-const pattern81 = new RegExp("^[A-Za-z0-9._:/-]*$");
+const schema209 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema210 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
+const schema213 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const pattern83 = new RegExp("^[A-Za-z0-9._:/-]*$");
 
-function validate131(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate134(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.agentType === undefined) && (missing0 = "agentType")) || ((data.events === undefined) && (missing0 = "events"))) || ((data.answerEvent === undefined) && (missing0 = "answerEvent"))){
-validate131.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate134.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9880,24 +10299,24 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 64 && func2(data0) > 64){
-validate131.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate134.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate131.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate134.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
 if(!pattern1.test(data0)){
-validate131.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
+validate134.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate131.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate134.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9913,12 +10332,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 20){
-validate131.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate134.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate131.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate134.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -9931,24 +10350,24 @@ const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(data2.length > 64 && func2(data2) > 64){
-validate131.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate134.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate131.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate134.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern77.test(data2)){
-validate131.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
+if(!pattern79.test(data2)){
+validate134.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate131.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate134.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9961,7 +10380,7 @@ break;
 }
 }
 else {
-validate131.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate134.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -9978,24 +10397,24 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
 if(data3.length > 64 && func2(data3) > 64){
-validate131.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate134.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate131.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate134.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern81.test(data3)){
-validate131.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9._:/-]*$\""}];
+if(!pattern83.test(data3)){
+validate134.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9._:/-]*$\""}];
 return false;
 }
 }
 }
 }
 else {
-validate131.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate134.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10011,12 +10430,12 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
 if(data4.length > 10000 && func2(data4) > 10000){
-validate131.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
+validate134.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
 return false;
 }
 }
 else {
-validate131.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate134.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10031,22 +10450,22 @@ var valid0 = true;
 }
 }
 else {
-validate131.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate134.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate131.errors = vErrors;
+validate134.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate130(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate133(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 5){
-validate130.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 5},message:"must NOT have more than 5 items"}];
+validate133.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 5},message:"must NOT have more than 5 items"}];
 return false;
 }
 else {
@@ -10054,8 +10473,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate131(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate131.errors : vErrors.concat(validate131.errors);
+if(!(validate134(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate134.errors : vErrors.concat(validate134.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -10066,24 +10485,24 @@ break;
 }
 }
 else {
-validate130.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate133.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate130.errors = vErrors;
+validate133.errors = vErrors;
 return errors === 0;
 }
 
-const pattern82 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$");
+const pattern84 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$");
 
-function validate121(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate124(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate121.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate124.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -10094,18 +10513,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate121.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate121.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate121.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10122,12 +10541,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 2000 && func2(data1) > 2000){
-validate121.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate124.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate121.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate124.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10142,18 +10561,18 @@ let data2 = data.maxSize;
 const _errs7 = errors;
 const _errs8 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate121.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate124.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs8){
 if((typeof data2 == "number") && (isFinite(data2))){
 if(data2 > 1000000 || isNaN(data2)){
-validate121.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000000},message:"must be <= 1000000"}];
+validate124.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000000},message:"must be <= 1000000"}];
 return false;
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-validate121.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate124.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -10169,11 +10588,11 @@ if(data.visibility !== undefined){
 let data3 = data.visibility;
 const _errs10 = errors;
 if(typeof data3 !== "string"){
-validate121.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate124.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((data3 === "public") || (data3 === "private"))){
-validate121.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema192.enum},message:"must be equal to one of the allowed values"}];
+validate124.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema199.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs10 === errors;
@@ -10184,8 +10603,8 @@ var valid0 = true;
 if(valid0){
 if(data.members !== undefined){
 const _errs13 = errors;
-if(!(validate122(data.members, {instancePath:instancePath+"/members",parentData:data,parentDataProperty:"members",rootData}))){
-vErrors = vErrors === null ? validate122.errors : vErrors.concat(validate122.errors);
+if(!(validate125(data.members, {instancePath:instancePath+"/members",parentData:data,parentDataProperty:"members",rootData}))){
+vErrors = vErrors === null ? validate125.errors : vErrors.concat(validate125.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs13 === errors;
@@ -10196,8 +10615,8 @@ var valid0 = true;
 if(valid0){
 if(data.defaultSubscriptions !== undefined){
 const _errs14 = errors;
-if(!(validate124(data.defaultSubscriptions, {instancePath:instancePath+"/defaultSubscriptions",parentData:data,parentDataProperty:"defaultSubscriptions",rootData}))){
-vErrors = vErrors === null ? validate124.errors : vErrors.concat(validate124.errors);
+if(!(validate127(data.defaultSubscriptions, {instancePath:instancePath+"/defaultSubscriptions",parentData:data,parentDataProperty:"defaultSubscriptions",rootData}))){
+vErrors = vErrors === null ? validate127.errors : vErrors.concat(validate127.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs14 === errors;
@@ -10208,8 +10627,8 @@ var valid0 = true;
 if(valid0){
 if(data.events !== undefined){
 const _errs15 = errors;
-if(!(validate126(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
-vErrors = vErrors === null ? validate126.errors : vErrors.concat(validate126.errors);
+if(!(validate129(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
+vErrors = vErrors === null ? validate129.errors : vErrors.concat(validate129.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs15 === errors;
@@ -10220,8 +10639,8 @@ var valid0 = true;
 if(valid0){
 if(data.agents !== undefined){
 const _errs16 = errors;
-if(!(validate130(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
-vErrors = vErrors === null ? validate130.errors : vErrors.concat(validate130.errors);
+if(!(validate133(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
+vErrors = vErrors === null ? validate133.errors : vErrors.concat(validate133.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs16 === errors;
@@ -10299,7 +10718,7 @@ else {
 vErrors.push(err4);
 }
 errors++;
-validate121.errors = vErrors;
+validate124.errors = vErrors;
 return false;
 }
 else {
@@ -10325,7 +10744,7 @@ const _errs24 = errors;
 if(errors === _errs24){
 if(Array.isArray(data9)){
 if(data9.length > 1000){
-validate121.errors = [{instancePath:instancePath+"/tenants",schemaPath:"#/properties/tenants/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+validate124.errors = [{instancePath:instancePath+"/tenants",schemaPath:"#/properties/tenants/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
 return false;
 }
 else {
@@ -10337,13 +10756,13 @@ const _errs26 = errors;
 const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data10 === "string"){
-if(!pattern82.test(data10)){
-validate121.errors = [{instancePath:instancePath+"/tenants/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$\""}];
+if(!pattern84.test(data10)){
+validate124.errors = [{instancePath:instancePath+"/tenants/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$\""}];
 return false;
 }
 }
 else {
-validate121.errors = [{instancePath:instancePath+"/tenants/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate124.errors = [{instancePath:instancePath+"/tenants/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10355,7 +10774,7 @@ break;
 }
 }
 else {
-validate121.errors = [{instancePath:instancePath+"/tenants",schemaPath:"#/properties/tenants/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate124.errors = [{instancePath:instancePath+"/tenants",schemaPath:"#/properties/tenants/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -10376,16 +10795,16 @@ var valid0 = true;
 }
 }
 else {
-validate121.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate124.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate121.errors = vErrors;
+validate124.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate120(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate123(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsFile" */;
 let vErrors = null;
 let errors = 0;
@@ -10393,8 +10812,8 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 for(const key0 in data){
 const _errs2 = errors;
-if(!(validate121(data[key0], {instancePath:instancePath+"/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data,parentDataProperty:key0,rootData}))){
-vErrors = vErrors === null ? validate121.errors : vErrors.concat(validate121.errors);
+if(!(validate124(data[key0], {instancePath:instancePath+"/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data,parentDataProperty:key0,rootData}))){
+vErrors = vErrors === null ? validate124.errors : vErrors.concat(validate124.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs2 === errors;
@@ -10404,28 +10823,28 @@ break;
 }
 }
 else {
-validate120.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate123.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate120.errors = vErrors;
+validate123.errors = vErrors;
 return errors === 0;
 }
 
-export const ToAgentHost = validate135;
-const schema209 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"}],"$id":"spec://export/ToAgentHost"};
-const schema231 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
-const schema232 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its heartbeats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
-const schema210 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
+export const ToAgentHost = validate138;
+const schema216 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"}],"$id":"spec://export/ToAgentHost"};
+const schema238 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
+const schema239 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its heartbeats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
+const schema217 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
 
-function validate137(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate140(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.runtime === undefined) && (missing0 = "runtime")){
-validate137.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate140.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -10433,7 +10852,7 @@ if(data.runtime !== undefined){
 let data0 = data.runtime;
 const _errs2 = errors;
 if(!((((data0 === "demo") || (data0 === "acp")) || (data0 === "ensemble")) || (data0 === "podium"))){
-validate137.errors = [{instancePath:instancePath+"/runtime",schemaPath:"#/properties/runtime/enum",keyword:"enum",params:{allowedValues: schema60.properties.runtime.enum},message:"must be equal to one of the allowed values"}];
+validate140.errors = [{instancePath:instancePath+"/runtime",schemaPath:"#/properties/runtime/enum",keyword:"enum",params:{allowedValues: schema60.properties.runtime.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -10457,47 +10876,47 @@ errors = vErrors.length;
 }
 }
 else if(tag0 === "ensemble"){
-if(!(validate38(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate38.errors : vErrors.concat(validate38.errors);
+if(!(validate40(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate40.errors : vErrors.concat(validate40.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "podium"){
-if(!(validate43(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate43.errors : vErrors.concat(validate43.errors);
+if(!(validate46(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate46.errors : vErrors.concat(validate46.errors);
 errors = vErrors.length;
 }
 }
 else {
-validate137.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "runtime", tagValue: tag0},message:"value of tag \"runtime\" must be in oneOf"}];
+validate140.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "runtime", tagValue: tag0},message:"value of tag \"runtime\" must be in oneOf"}];
 return false;
 }
 }
 else {
-validate137.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "runtime", tagValue: tag0},message:"tag \"runtime\" must be string"}];
+validate140.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "runtime", tagValue: tag0},message:"tag \"runtime\" must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate137.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate140.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate137.errors = vErrors;
+validate140.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate136(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate139(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.entry === undefined) && (missing0 = "entry"))) || ((data.mcpServers === undefined) && (missing0 = "mcpServers"))){
-validate136.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate139.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -10505,11 +10924,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate136.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("start" !== data0){
-validate136.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "start"},message:"must be equal to constant"}];
+validate139.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "start"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -10528,12 +10947,12 @@ func3(data1, data, "sessionId");
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate136.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate139.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate136.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10545,8 +10964,8 @@ var valid0 = true;
 if(valid0){
 if(data.entry !== undefined){
 const _errs6 = errors;
-if(!(validate137(data.entry, {instancePath:instancePath+"/entry",parentData:data,parentDataProperty:"entry",rootData}))){
-vErrors = vErrors === null ? validate137.errors : vErrors.concat(validate137.errors);
+if(!(validate140(data.entry, {instancePath:instancePath+"/entry",parentData:data,parentDataProperty:"entry",rootData}))){
+vErrors = vErrors === null ? validate140.errors : vErrors.concat(validate140.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs6 === errors;
@@ -10569,7 +10988,7 @@ if(errors === _errs9){
 if(data4 && typeof data4 == "object" && !Array.isArray(data4)){
 }
 else {
-validate136.errors = [{instancePath:instancePath+"/mcpServers/" + i0,schemaPath:"#/properties/mcpServers/items/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate139.errors = [{instancePath:instancePath+"/mcpServers/" + i0,schemaPath:"#/properties/mcpServers/items/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10580,7 +10999,7 @@ break;
 }
 }
 else {
-validate136.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate139.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/properties/mcpServers/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -10595,24 +11014,24 @@ var valid0 = true;
 }
 }
 else {
-validate136.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate139.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate136.errors = vErrors;
+validate139.errors = vErrors;
 return errors === 0;
 }
 
-const schema213 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
+const schema220 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
 
-function validate143(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate146(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.name === undefined) && (missing0 = "name"))) || ((data.args === undefined) && (missing0 = "args"))){
-validate143.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate146.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -10620,11 +11039,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate143.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate146.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("command" !== data0){
-validate143.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "command"},message:"must be equal to constant"}];
+validate146.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "command"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -10643,12 +11062,12 @@ func3(data1, data, "sessionId");
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate143.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate146.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate143.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate146.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10661,7 +11080,7 @@ if(valid0){
 if(data.name !== undefined){
 const _errs6 = errors;
 if(typeof data.name !== "string"){
-validate143.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate146.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -10674,7 +11093,7 @@ if(data.args !== undefined){
 const _errs8 = errors;
 if(errors === _errs8){
 if(!(Array.isArray(data.args))){
-validate143.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate146.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -10689,214 +11108,14 @@ var valid0 = true;
 }
 }
 else {
-validate143.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate146.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate143.errors = vErrors;
+validate146.errors = vErrors;
 return errors === 0;
 }
 
-
-function validate144(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.id === undefined) && (missing0 = "id"))) || ((data.method === undefined) && (missing0 = "method"))) || ((data.args === undefined) && (missing0 = "args"))){
-validate144.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate144.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("call" !== data0){
-validate144.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "call"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sessionId !== undefined){
-let data1 = data.sessionId;
-const _errs3 = errors;
-const _errs4 = errors;
-if(typeof data1 === "string"){
-func3(data1, data, "sessionId");
-}
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern0.test(data1)){
-validate144.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate144.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.id !== undefined){
-let data2 = data.id;
-const _errs6 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate144.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.method !== undefined){
-const _errs8 = errors;
-if(typeof data.method !== "string"){
-validate144.errors = [{instancePath:instancePath+"/method",schemaPath:"#/properties/method/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.args !== undefined){
-const _errs10 = errors;
-if(errors === _errs10){
-if(!(Array.isArray(data.args))){
-validate144.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-validate144.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate144.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate145(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.id === undefined) && (missing0 = "id"))) || ((data.outcome === undefined) && (missing0 = "outcome"))){
-validate145.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate145.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("result" !== data0){
-validate145.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "result"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sessionId !== undefined){
-let data1 = data.sessionId;
-const _errs3 = errors;
-const _errs4 = errors;
-if(typeof data1 === "string"){
-func3(data1, data, "sessionId");
-}
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern0.test(data1)){
-validate145.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate145.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.id !== undefined){
-let data2 = data.id;
-const _errs6 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate145.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.outcome !== undefined){
-const _errs8 = errors;
-if(!(validate59(data.outcome, {instancePath:instancePath+"/outcome",parentData:data,parentDataProperty:"outcome",rootData}))){
-vErrors = vErrors === null ? validate59.errors : vErrors.concat(validate59.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-else {
-validate145.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate145.errors = vErrors;
-return errors === 0;
-}
-
-const schema219 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
 
 function validate147(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -10904,7 +11123,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.first === undefined) && (missing0 = "first"))) || ((data.n === undefined) && (missing0 = "n"))) || ((data.seq === undefined) && (missing0 = "seq"))){
+if((((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.id === undefined) && (missing0 = "id"))) || ((data.method === undefined) && (missing0 = "method"))) || ((data.args === undefined) && (missing0 = "args"))){
 validate147.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -10916,8 +11135,8 @@ if(typeof data0 !== "string"){
 validate147.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("taken" !== data0){
-validate147.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "taken"},message:"must be equal to constant"}];
+if("call" !== data0){
+validate147.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "call"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -10951,11 +11170,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.first !== undefined){
-let data2 = data.first;
+if(data.id !== undefined){
+let data2 = data.id;
 const _errs6 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate147.errors = [{instancePath:instancePath+"/first",schemaPath:"#/properties/first/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate147.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -10964,11 +11183,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.n !== undefined){
-let data3 = data.n;
+if(data.method !== undefined){
 const _errs8 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate147.errors = [{instancePath:instancePath+"/n",schemaPath:"#/properties/n/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+if(typeof data.method !== "string"){
+validate147.errors = [{instancePath:instancePath+"/method",schemaPath:"#/properties/method/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs8 === errors;
@@ -10977,12 +11195,13 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.seq !== undefined){
-let data4 = data.seq;
+if(data.args !== undefined){
 const _errs10 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate147.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+if(errors === _errs10){
+if(!(Array.isArray(data.args))){
+validate147.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
+}
 }
 var valid0 = _errs10 === errors;
 }
@@ -11004,7 +11223,6 @@ validate147.errors = vErrors;
 return errors === 0;
 }
 
-const schema221 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
 
 function validate148(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11012,7 +11230,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.n === undefined) && (missing0 = "n"))){
+if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.id === undefined) && (missing0 = "id"))) || ((data.outcome === undefined) && (missing0 = "outcome"))){
 validate148.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -11024,8 +11242,8 @@ if(typeof data0 !== "string"){
 validate148.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("committed" !== data0){
-validate148.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "committed"},message:"must be equal to constant"}];
+if("result" !== data0){
+validate148.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "result"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -11059,17 +11277,30 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.n !== undefined){
-let data2 = data.n;
+if(data.id !== undefined){
+let data2 = data.id;
 const _errs6 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate148.errors = [{instancePath:instancePath+"/n",schemaPath:"#/properties/n/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate148.errors = [{instancePath:instancePath+"/id",schemaPath:"#/properties/id/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.outcome !== undefined){
+const _errs8 = errors;
+if(!(validate62(data.outcome, {instancePath:instancePath+"/outcome",parentData:data,parentDataProperty:"outcome",rootData}))){
+vErrors = vErrors === null ? validate62.errors : vErrors.concat(validate62.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -11084,17 +11315,16 @@ validate148.errors = vErrors;
 return errors === 0;
 }
 
-const schema223 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
-const schema226 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
+const schema226 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
 
-function validate149(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate150(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.turnId === undefined) && (missing0 = "turnId"))) || ((data.client === undefined) && (missing0 = "client"))){
-validate149.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+if((((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.first === undefined) && (missing0 = "first"))) || ((data.n === undefined) && (missing0 = "n"))) || ((data.seq === undefined) && (missing0 = "seq"))){
+validate150.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11102,11 +11332,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate149.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate150.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("client" !== data0){
-validate149.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "client"},message:"must be equal to constant"}];
+if("taken" !== data0){
+validate150.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "taken"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -11125,12 +11355,201 @@ func3(data1, data, "sessionId");
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate149.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate150.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate149.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate150.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.first !== undefined){
+let data2 = data.first;
+const _errs6 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate150.errors = [{instancePath:instancePath+"/first",schemaPath:"#/properties/first/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.n !== undefined){
+let data3 = data.n;
+const _errs8 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate150.errors = [{instancePath:instancePath+"/n",schemaPath:"#/properties/n/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.seq !== undefined){
+let data4 = data.seq;
+const _errs10 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+validate150.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate150.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate150.errors = vErrors;
+return errors === 0;
+}
+
+const schema228 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
+
+function validate151(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.n === undefined) && (missing0 = "n"))){
+validate151.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate151.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("committed" !== data0){
+validate151.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "committed"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data1 = data.sessionId;
+const _errs3 = errors;
+const _errs4 = errors;
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern0.test(data1)){
+validate151.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate151.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.n !== undefined){
+let data2 = data.n;
+const _errs6 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate151.errors = [{instancePath:instancePath+"/n",schemaPath:"#/properties/n/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate151.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate151.errors = vErrors;
+return errors === 0;
+}
+
+const schema230 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
+const schema233 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
+
+function validate152(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.turnId === undefined) && (missing0 = "turnId"))) || ((data.client === undefined) && (missing0 = "client"))){
+validate152.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate152.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("client" !== data0){
+validate152.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "client"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data1 = data.sessionId;
+const _errs3 = errors;
+const _errs4 = errors;
+if(typeof data1 === "string"){
+func3(data1, data, "sessionId");
+}
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern0.test(data1)){
+validate152.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate152.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11150,12 +11569,12 @@ func3(data2, data, "turnId");
 if(errors === _errs7){
 if(typeof data2 === "string"){
 if(!pattern0.test(data2)){
-validate149.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate152.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate149.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate152.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11280,7 +11699,7 @@ else {
 vErrors.push(err6);
 }
 errors++;
-validate149.errors = vErrors;
+validate152.errors = vErrors;
 return false;
 }
 else {
@@ -11305,24 +11724,24 @@ var valid0 = true;
 }
 }
 else {
-validate149.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate152.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate149.errors = vErrors;
+validate152.errors = vErrors;
 return errors === 0;
 }
 
-const schema227 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
+const schema234 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
 
-function validate150(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate153(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.seq === undefined) && (missing0 = "seq"))){
-validate150.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate153.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11330,11 +11749,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate150.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate153.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("resume" !== data0){
-validate150.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "resume"},message:"must be equal to constant"}];
+validate153.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "resume"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -11353,12 +11772,12 @@ func3(data1, data, "sessionId");
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate150.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate153.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate150.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate153.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11372,7 +11791,7 @@ if(data.seq !== undefined){
 let data2 = data.seq;
 const _errs6 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate150.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate153.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -11385,24 +11804,24 @@ var valid0 = true;
 }
 }
 else {
-validate150.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate153.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate150.errors = vErrors;
+validate153.errors = vErrors;
 return errors === 0;
 }
 
-const schema229 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
+const schema236 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
 
-function validate151(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate154(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
-validate151.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate154.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11410,11 +11829,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate151.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate154.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("discard" !== data0){
-validate151.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "discard"},message:"must be equal to constant"}];
+validate154.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "discard"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -11433,12 +11852,12 @@ func3(data1, data, "sessionId");
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate151.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate154.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate151.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate154.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11451,16 +11870,16 @@ var valid0 = true;
 }
 }
 else {
-validate151.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate154.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate151.errors = vErrors;
+validate154.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate135(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate138(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ToAgentHost" */;
 let vErrors = null;
 let errors = 0;
@@ -11468,7 +11887,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.type === undefined) && (missing0 = "type")){
-validate135.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate138.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11476,7 +11895,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!(((((((((((data0 === "start") || (data0 === "command")) || (data0 === "call")) || (data0 === "result")) || (data0 === "taken")) || (data0 === "committed")) || (data0 === "client")) || (data0 === "resume")) || (data0 === "discard")) || (data0 === "end")) || (data0 === "permit"))){
-validate135.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema209.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema216.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -11488,56 +11907,56 @@ if(valid0){
 const tag0 = data.type;
 if(typeof tag0 == "string"){
 if(tag0 === "start"){
-if(!(validate136(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate136.errors : vErrors.concat(validate136.errors);
+if(!(validate139(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate139.errors : vErrors.concat(validate139.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "command"){
-if(!(validate143(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate143.errors : vErrors.concat(validate143.errors);
+if(!(validate146(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate146.errors : vErrors.concat(validate146.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "call"){
-if(!(validate144(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate144.errors : vErrors.concat(validate144.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "result"){
-if(!(validate145(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate145.errors : vErrors.concat(validate145.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "taken"){
 if(!(validate147(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate147.errors : vErrors.concat(validate147.errors);
 errors = vErrors.length;
 }
 }
-else if(tag0 === "committed"){
+else if(tag0 === "result"){
 if(!(validate148(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate148.errors : vErrors.concat(validate148.errors);
 errors = vErrors.length;
 }
 }
-else if(tag0 === "client"){
-if(!(validate149(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate149.errors : vErrors.concat(validate149.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "resume"){
+else if(tag0 === "taken"){
 if(!(validate150(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate150.errors : vErrors.concat(validate150.errors);
 errors = vErrors.length;
 }
 }
-else if(tag0 === "discard"){
+else if(tag0 === "committed"){
 if(!(validate151(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate151.errors : vErrors.concat(validate151.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "client"){
+if(!(validate152(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate152.errors : vErrors.concat(validate152.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "resume"){
+if(!(validate153(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate153.errors : vErrors.concat(validate153.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "discard"){
+if(!(validate154(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate154.errors : vErrors.concat(validate154.errors);
 errors = vErrors.length;
 }
 }
@@ -11547,25 +11966,25 @@ if(errors === _errs13){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing1;
 if((data.type === undefined) && (missing1 = "type")){
-validate135.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/EndHost/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+validate138.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/EndHost/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
 }
 else {
 if(data.type !== undefined){
 let data1 = data.type;
 if(typeof data1 !== "string"){
-validate135.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/EndHost/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/EndHost/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("end" !== data1){
-validate135.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/EndHost/properties/type/const",keyword:"const",params:{allowedValue: "end"},message:"must be equal to constant"}];
+validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/EndHost/properties/type/const",keyword:"const",params:{allowedValue: "end"},message:"must be equal to constant"}];
 return false;
 }
 }
 }
 }
 else {
-validate135.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/EndHost/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate138.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/EndHost/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11576,7 +11995,7 @@ if(errors === _errs18){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing2;
 if((((data.type === undefined) && (missing2 = "type")) || ((data.monotonic === undefined) && (missing2 = "monotonic"))) || ((data.wall === undefined) && (missing2 = "wall"))){
-validate135.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/HostPermit/required",keyword:"required",params:{missingProperty: missing2},message:"must have required property '"+missing2+"'"}];
+validate138.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/HostPermit/required",keyword:"required",params:{missingProperty: missing2},message:"must have required property '"+missing2+"'"}];
 return false;
 }
 else {
@@ -11584,11 +12003,11 @@ if(data.type !== undefined){
 let data2 = data.type;
 const _errs20 = errors;
 if(typeof data2 !== "string"){
-validate135.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/HostPermit/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/HostPermit/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("permit" !== data2){
-validate135.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/HostPermit/properties/type/const",keyword:"const",params:{allowedValue: "permit"},message:"must be equal to constant"}];
+validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/HostPermit/properties/type/const",keyword:"const",params:{allowedValue: "permit"},message:"must be equal to constant"}];
 return false;
 }
 var valid16 = _errs20 === errors;
@@ -11601,7 +12020,7 @@ if(data.monotonic !== undefined){
 let data3 = data.monotonic;
 const _errs22 = errors;
 if(!((typeof data3 == "number") && (isFinite(data3)))){
-validate135.errors = [{instancePath:instancePath+"/monotonic",schemaPath:"spec://protocol/#/$defs/HostPermit/properties/monotonic/type",keyword:"type",params:{type: "number"},message:"must be number"}];
+validate138.errors = [{instancePath:instancePath+"/monotonic",schemaPath:"spec://protocol/#/$defs/HostPermit/properties/monotonic/type",keyword:"type",params:{type: "number"},message:"must be number"}];
 return false;
 }
 var valid16 = _errs22 === errors;
@@ -11614,7 +12033,7 @@ if(data.wall !== undefined){
 let data4 = data.wall;
 const _errs24 = errors;
 if(!((typeof data4 == "number") && (isFinite(data4)))){
-validate135.errors = [{instancePath:instancePath+"/wall",schemaPath:"spec://protocol/#/$defs/HostPermit/properties/wall/type",keyword:"type",params:{type: "number"},message:"must be number"}];
+validate138.errors = [{instancePath:instancePath+"/wall",schemaPath:"spec://protocol/#/$defs/HostPermit/properties/wall/type",keyword:"type",params:{type: "number"},message:"must be number"}];
 return false;
 }
 var valid16 = _errs24 === errors;
@@ -11627,36 +12046,36 @@ var valid16 = true;
 }
 }
 else {
-validate135.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/HostPermit/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate138.errors = [{instancePath,schemaPath:"spec://protocol/#/$defs/HostPermit/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
 }
 else {
-validate135.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"}];
+validate138.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"}];
 return false;
 }
 }
 else {
-validate135.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "type", tagValue: tag0},message:"tag \"type\" must be string"}];
+validate138.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "type", tagValue: tag0},message:"tag \"type\" must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate135.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate138.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate135.errors = vErrors;
+validate138.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhookNotification = validate161;
-const schema233 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
+export const WebhookNotification = validate164;
+const schema240 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
 
-function validate161(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate164(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhookNotification" */;
 let vErrors = null;
 let errors = 0;
@@ -11664,7 +12083,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((((((data.text === undefined) && (missing0 = "text")) || ((data.itemId === undefined) && (missing0 = "itemId"))) || ((data.kind === undefined) && (missing0 = "kind"))) || ((data.title === undefined) && (missing0 = "title"))) || ((data.message === undefined) && (missing0 = "message"))) || ((data.subject === undefined) && (missing0 = "subject"))) || ((data.createdAt === undefined) && (missing0 = "createdAt"))){
-validate161.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate164.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11674,12 +12093,12 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 20000 && func2(data0) > 20000){
-validate161.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 20000 characters"}];
+validate164.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 20000 characters"}];
 return false;
 }
 }
 else {
-validate161.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate164.errors = [{instancePath:instancePath+"/text",schemaPath:"#/properties/text/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11699,12 +12118,12 @@ func3(data1, data, "itemId");
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate161.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+validate164.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate161.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate164.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11720,12 +12139,12 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 64 && func2(data2) > 64){
-validate161.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate164.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 }
 else {
-validate161.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate164.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11741,12 +12160,12 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 200 && func2(data3) > 200){
-validate161.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate164.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 }
 else {
-validate161.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate164.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11762,12 +12181,12 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data4 === "string"){
 if(data4.length > 10000 && func2(data4) > 10000){
-validate161.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
+validate164.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
 return false;
 }
 }
 else {
-validate161.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate164.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11783,12 +12202,12 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data5 === "string"){
 if(data5.length > 512 && func2(data5) > 512){
-validate161.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate164.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 }
 else {
-validate161.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate164.errors = [{instancePath:instancePath+"/subject",schemaPath:"#/properties/subject/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11805,12 +12224,12 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data6 === "string"){
 if(!pattern63.test(data6)){
-validate161.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
+validate164.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
 }
 else {
-validate161.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate164.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11826,12 +12245,12 @@ const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data7 === "string"){
 if(data7.length > 4096 && func2(data7) > 4096){
-validate161.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+validate164.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 }
 else {
-validate161.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate164.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11850,10 +12269,10 @@ var valid0 = true;
 }
 }
 else {
-validate161.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate164.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate161.errors = vErrors;
+validate164.errors = vErrors;
 return errors === 0;
 }

@@ -62,6 +62,8 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "notification.read",
   "notification.all_read",
   "notification.closed",
+  "mcp_server.changed",
+  "mcp_server.deleted",
   "room.changed",
   "room.deleted",
   "api_key.created",

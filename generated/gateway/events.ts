@@ -42,6 +42,7 @@ import type {
   ListFiles,
   ListSessions,
   ManageMembers,
+  McpServerFailed,
   MemberList,
   MemberUpdated,
   PermissionRequested,
@@ -215,6 +216,7 @@ export type AnyServerEvent =
   | MemberList
   | MemberUpdated
   | AutomationRun
+  | McpServerFailed
   | InboxItem
   | InboxChanged
   | RoomJoined
@@ -269,4 +271,5 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "context.restored",
   "subagent.text",
   "agent.notice",
+  "mcp_server.failed",
 ]);

@@ -98,6 +98,10 @@ import type {
   KeyRotation,
   LedgerEntryKind,
   LedgerPage,
+  McpServer,
+  McpServerConfig,
+  McpServerName,
+  McpServerPage,
   MessagePage,
   NewAnswer,
   NewApiKey,
@@ -781,6 +785,56 @@ export interface AgentSignInsCancelInput {
 }
 
 export type AgentSignInsCancelResult = { status: 200; body: AgentSignIn };
+
+export interface SessionMcpServersListInput {
+  sessionId: SessionId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type SessionMcpServersListResult = { status: 200; body: McpServerPage };
+
+export interface SessionMcpServersWriteInput {
+  sessionId: SessionId;
+  name: McpServerName;
+  body: McpServerConfig;
+}
+
+export type SessionMcpServersWriteResult = { status: 200; body: McpServer };
+
+export interface SessionMcpServersDeleteInput {
+  sessionId: SessionId;
+  name: McpServerName;
+}
+
+export type SessionMcpServersDeleteResult = { status: 204 };
+
+export interface AgentMcpServersListInput {
+  agentType: AgentType;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type AgentMcpServersListResult = { status: 200; body: McpServerPage };
+
+export interface AgentMcpServersWriteInput {
+  agentType: AgentType;
+  name: McpServerName;
+  body: McpServerConfig;
+}
+
+export type AgentMcpServersWriteResult = { status: 200; body: McpServer };
+
+export interface AgentMcpServersDeleteInput {
+  agentType: AgentType;
+  name: McpServerName;
+}
+
+export type AgentMcpServersDeleteResult = { status: 204 };
 
 export type MeReadInput = Record<string, never>;
 
@@ -2498,6 +2552,34 @@ export interface AgentSignInsOperations<Call> {
   readonly cancel: (input: AgentSignInsCancelInput, call: Call) => Promise<AgentSignInsCancelResult>;
 }
 
+export interface SessionMcpServersOperations<Call> {
+  /** Lists the MCP servers of a session, including those of its agent. */
+  readonly list: (input: SessionMcpServersListInput, call: Call) => Promise<SessionMcpServersListResult>;
+
+  /**
+   * Adds or replaces an MCP server of a session. A running agent is shut down after its turn, and starts with the server for the next one.
+   * Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+   */
+  readonly write: (input: SessionMcpServersWriteInput, call: Call) => Promise<SessionMcpServersWriteResult>;
+
+  /** Removes an MCP server of a session. A running agent is shut down after its turn. Fails with `NOT_FOUND` for a server of the agent. */
+  readonly delete: (input: SessionMcpServersDeleteInput, call: Call) => Promise<SessionMcpServersDeleteResult>;
+}
+
+export interface AgentMcpServersOperations<Call> {
+  /** Lists the MCP servers that all of the tenant's sessions with an agent have. */
+  readonly list: (input: AgentMcpServersListInput, call: Call) => Promise<AgentMcpServersListResult>;
+
+  /**
+   * Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start. Also requires
+   * the permission `session:write`. Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+   */
+  readonly write: (input: AgentMcpServersWriteInput, call: Call) => Promise<AgentMcpServersWriteResult>;
+
+  /** Removes an MCP server of an agent. Running agents keep it until they end. Fails with `NOT_FOUND` for a server of the agents file. */
+  readonly delete: (input: AgentMcpServersDeleteInput, call: Call) => Promise<AgentMcpServersDeleteResult>;
+}
+
 export interface MeOperations<Call> {
   /** Returns the caller's identity, role and permissions. */
   readonly read: (input: MeReadInput, call: Call) => Promise<MeReadResult>;
@@ -3166,6 +3248,8 @@ export interface Operations<Call> {
   readonly uploads: UploadsOperations<Call>;
   readonly agents: AgentsOperations<Call>;
   readonly agentSignIns: AgentSignInsOperations<Call>;
+  readonly sessionMcpServers: SessionMcpServersOperations<Call>;
+  readonly agentMcpServers: AgentMcpServersOperations<Call>;
   readonly me: MeOperations<Call>;
   readonly notifications: NotificationsOperations<Call>;
   readonly inbox: InboxOperations<Call>;

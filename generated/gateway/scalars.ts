@@ -101,6 +101,10 @@ export const SCALARS = {
   JournalPosition: { pattern: "^[0-9]{1,16}(:[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})?$" },
   /** Name of a label or a state in Linear. */
   LinearName: { minLength: 1, maxLength: 100 },
+  /** Name of an MCP server. Agents use it as the prefix of the server's tools. */
+  McpServerName: { pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$", minLength: 1, maxLength: 64 },
+  /** An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned. */
+  McpServerValue: { maxLength: 16384 },
   /** ID of an answer that can be chosen. Unique within the question or permission request. */
   OptionId: { minLength: 1, maxLength: 128 },
   /** Text value of an agent's option. */

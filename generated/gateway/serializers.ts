@@ -137,6 +137,9 @@ import type {
   LedgerEntry,
   LedgerPage,
   MarkedText,
+  McpServer,
+  McpServerFailed,
+  McpServerPage,
   Media,
   Member,
   MemberList,
@@ -649,6 +652,17 @@ export function serializeAgentSignIn(value: AgentSignIn): string {
   if (value.methodId !== undefined) json += ",\"methodId\":" + JSON.stringify(value.methodId);
   if (value.url !== undefined) json += ",\"url\":" + JSON.stringify(value.url);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  return json + "}";
+}
+
+export function serializeMcpServerPage(value: McpServerPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeMcpServer).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeMcpServer(value: McpServer): string {
+  let json = "{\"name\":" + JSON.stringify(value.name) + ",\"type\":\"" + value.type + "\",\"source\":\"" + value.source + "\",\"secretNames\":" + (JSON.stringify(value.secretNames) ?? "null");
+  if (value.command !== undefined) json += ",\"command\":" + JSON.stringify(value.command);
+  if (value.origin !== undefined) json += ",\"origin\":" + JSON.stringify(value.origin);
   return json + "}";
 }
 
@@ -2016,6 +2030,10 @@ function logAgentNotice(value: LogBody<AgentNotice>, head: string): string {
   return json + "}";
 }
 
+function logMcpServerFailed(value: LogBody<McpServerFailed>, head: string): string {
+  return "{\"type\":\"mcp_server.failed\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"name\":" + JSON.stringify(value.name) + ",\"reason\":" + JSON.stringify(value.reason) + "}";
+}
+
 /** A durable event without the fields added by the log. */
 export type DurableEventBody = LogBody<DurableEvent>;
 
@@ -2104,6 +2122,8 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logSubagentText(event, head);
     case "agent.notice":
       return logAgentNotice(event, head);
+    case "mcp_server.failed":
+      return logMcpServerFailed(event, head);
   }
 }
 

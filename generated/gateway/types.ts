@@ -73,6 +73,8 @@ export interface AcpAgent {
   command: string;
   /** Command-line arguments. */
   args?: string[];
+  /** MCP servers of all sessions, by `McpServerName`. A relative `command` starts from the gateway's working directory. */
+  mcpServers?: Record<string, McpServerConfig>;
   /**
    * Environment variables to set for the program. From the gateway's own environment it inherits only `PATH`, `HOME`,
    * `LANG`, `TERM`, `TMPDIR`, `USER`, `SHELL` and the variables named in `passEnv`.
@@ -131,7 +133,7 @@ export interface AcpNewSessionMeta {
  * Events that the gateway reports to editors as text, because the Agent Client Protocol has no update for them. They are
  * described with the events of `/ws`.
  */
-export type AcpNotice = string | "agent.starting" | "agent.retrying" | "agent.notice" | "context.restored" | "files_skipped";
+export type AcpNotice = string | "agent.starting" | "agent.retrying" | "agent.notice" | "context.restored" | "files_skipped" | "mcp_server.failed";
 
 /** Additional parameters of `session/prompt`, sent as its `_meta`. */
 export interface AcpPromptMeta {
@@ -1502,6 +1504,11 @@ export interface CreateSession {
   settings?: SettingValues;
   /** Custom data of the client. The gateway only stores it. */
   metadata?: Record<string, unknown>;
+  /**
+   * MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
+   * `INVALID_MESSAGE` if the agent cannot use one of them.
+   */
+  mcpServers?: Record<string, McpServerConfig>;
 }
 
 /** A key, token or password for agents and integrations. Its value can be replaced, but never read. */
@@ -1677,7 +1684,7 @@ export interface DiscardHostedAgent {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | FileRestored | SessionRewound;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | SessionRewound;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -1788,6 +1795,8 @@ export interface EnsembleAgent {
    * session's MCP servers. Defaults to all of them. With an empty list, the agent only converses.
    */
   tools?: ("files" | "run" | "mcp")[];
+  /** MCP servers of all sessions, by `McpServerName`. A relative `command` starts from the gateway's working directory. */
+  mcpServers?: Record<string, McpServerConfig>;
   /** Instructions for the model, in addition to those of the gateway. */
   instructions?: string;
   /**
@@ -2695,6 +2704,8 @@ export interface HostedAgent {
   isRunning?: boolean;
   /** Whether the turn is being stopped. */
   isStopping: boolean;
+  /** True if the agent has to be started again before the next turn, because its MCP servers have changed. */
+  isOutdated?: boolean;
   /** Number of times that users have steered the turn. */
   steered: number;
   /** IDs of its questions and permission requests that have no answer. */
@@ -3331,6 +3342,14 @@ export interface JournalData {
     /** Identifies the notifications: for a request of an agent, its `requestId`. */
     key: string;
   };
+  /** An MCP server was added or replaced. */
+  "mcp_server.changed": {
+    name: McpServerName;
+  };
+  /** An MCP server was removed. */
+  "mcp_server.deleted": {
+    name: McpServerName;
+  };
   /** A room was created or changed, or a user was invited to it or removed from it. */
   "room.changed": ConfigurationData;
   /** A room was deleted. */
@@ -3647,6 +3666,73 @@ export interface MarkedText {
   /** Whether the piece matches a word of the query. */
   marked: boolean;
 }
+
+/** An MCP server, without the parts of its configuration that may be secret. */
+export interface McpServer {
+  name: McpServerName;
+  type: McpTransport;
+  /**
+   * Level at which the server is set: `catalogue` in the agents file, `agent` for all of the tenant's sessions with an agent, `session` for
+   * one session. A server replaces one of the same name from an earlier level.
+   */
+  source: "catalogue" | "agent" | "session";
+  /** Program of the server, without its arguments. Absent if the server has a URL. */
+  command?: string;
+  /** Scheme, host and port of the server's URL. Absent if the server is a program. */
+  origin?: string;
+  /** Names of the server's environment variables or headers. */
+  secretNames: string[];
+}
+
+/** Configuration of a server of the Model Context Protocol. It has either `command` or `url`. */
+export interface McpServerConfig {
+  /** Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`. */
+  command?: string;
+  /** Command-line arguments. Only with `command`. */
+  args?: McpServerValue[];
+  /** Environment variables of the program, by name. Only with `command`. */
+  env?: Record<string, McpServerValue>;
+  /** HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`. */
+  url?: string;
+  /** HTTP headers of each request, by name. Only with `url`. */
+  headers?: Record<string, McpServerValue>;
+  /** Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`. */
+  type?: McpTransport;
+}
+
+/**
+ * An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. The next
+ * start of the agent tries the server again.
+ */
+export interface McpServerFailed {
+  type: "mcp_server.failed";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  turnId: TurnId;
+  /** Name of the server. */
+  name: string;
+  /** Cause of the failure. */
+  reason: ErrorMessage;
+}
+
+/** Name of an MCP server. Agents use it as the prefix of the server's tools. */
+export type McpServerName = string;
+
+/** A page of MCP servers, by name. */
+export interface McpServerPage {
+  /** Items of this page. */
+  items: McpServer[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned. */
+export type McpServerValue = string;
+
+/** Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events. */
+export type McpTransport = "stdio" | "http" | "sse";
 
 /**
  * An image, a sound or another file that an agent shows or a user sends. The content is in `data` or, if it is too
@@ -4023,6 +4109,11 @@ export interface NewSession {
   settings?: SettingValues;
   /** Custom data of the client. The gateway only stores it. */
   metadata?: Record<string, unknown>;
+  /**
+   * MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
+   * `INVALID_MESSAGE` if the agent cannot use one of them.
+   */
+  mcpServers?: Record<string, McpServerConfig>;
 }
 
 /** Request body for creating a pull request from the workspace of a session. */

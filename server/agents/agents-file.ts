@@ -5,6 +5,7 @@ import { explain } from "../../generated/runtime/validation.ts";
 import { ConfigError } from "../core/config/environment.ts";
 import { parseSettingsFile, readSettingsFile } from "../core/config/settings-file.ts";
 import { isRecord } from "../core/util/is-record.ts";
+import { mcpProblemsOf } from "./mcp/mcp-support.ts";
 import { unsupportedSettings } from "./model/model-entry.ts";
 import { describeUnknownField, unknownFieldsOf } from "./unknown-fields.ts";
 
@@ -45,7 +46,8 @@ function typeProblems(agentType: string): string[] {
 function entryProblems(agentType: string, entry: unknown): string[] {
   if (AgentsFile({ [agentType]: entry })) {
     const valid = entry as AgentConfig;
-    return valid.runtime === "ensemble" ? unsupportedSettings(valid).map((problem) => `"${agentType}": ${problem}`) : [];
+    const problems = [...(valid.runtime === "ensemble" ? unsupportedSettings(valid) : []), ...mcpProblemsOf(valid)];
+    return problems.map((problem) => `"${agentType}": ${problem}`);
   }
   if (!isRecord(entry)) return [`"${agentType}" must be an object with a "runtime", one of ${runtimes().join(", ")}.`];
   const { runtime } = entry;

@@ -1,7 +1,8 @@
-import type { Agent, AgentConfig, AgentPricing, SettingValues } from "../../generated/gateway/types.ts";
+import type { Agent, AgentConfig, AgentPricing, McpServerConfig, McpTransport, SettingValues } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { type AgentEnvironment, problemOf } from "./agent-problems.ts";
 import { type DrivenAgent, drivenAgent } from "./driven-agent.ts";
+import { mcpRejectionOf, mcpServersOf } from "./mcp/mcp-support.ts";
 import { ModelClient } from "./model/model-client.ts";
 import { endpointOf, offeredModels } from "./model/model-entry.ts";
 import { addressOf } from "./model/providers.ts";
@@ -168,6 +169,17 @@ export class AgentCatalogue {
   secrets(agentType: string): string[] {
     const entry = this.#entries.get(agentType);
     return entry === undefined ? [] : secretVariables(entry, process.env);
+  }
+
+  /** Returns the MCP servers that an agent type has from its entry. */
+  mcpServers(agentType: string): Record<string, McpServerConfig> {
+    return mcpServersOf(this.#entries.get(agentType) ?? BUILT_IN.echo);
+  }
+
+  /** See `mcpRejectionOf`. @throws GatewayError AGENT_NOT_FOUND */
+  mcpRejection(agentType: string, transport: McpTransport): string | null {
+    this.check(agentType);
+    return mcpRejectionOf(this.#entries.get(agentType) ?? BUILT_IN.echo, transport);
   }
 
   /** Returns the agent types that use a credential. */

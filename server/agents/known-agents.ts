@@ -1,4 +1,4 @@
-import type { AgentConfig } from "../../generated/gateway/types.ts";
+import type { AgentConfig, McpTransport } from "../../generated/gateway/types.ts";
 
 /** Facts about an agent program that it does not announce. */
 export interface KnownAgent {
@@ -8,6 +8,10 @@ export interface KnownAgent {
   readonly skillsFolder: string;
   /** Client capabilities outside of the stable protocol without which it omits the work of its sub-agents. */
   readonly capabilities?: Readonly<Record<string, unknown>>;
+  /** Transports of MCP servers that it does not announce. Users cannot set such a server. */
+  readonly missingMcpTransports?: readonly McpTransport[];
+  /** Environment variables without which it ignores MCP servers. It receives them only together with a server. */
+  readonly mcpEnvironment?: Readonly<Record<string, string>>;
   /** Prefix of the message with which it reports a new mode, in place of `current_mode_update`. The ID of the mode follows. */
   readonly modeMessagePrefix?: string;
   /** Whether it treats every error of `fs/read_text_file` as a failure. It can then create a file only if that reads as empty before. */
@@ -81,6 +85,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["codex", "codex-acp"],
     skillsFolder: ".agents/skills",
     capabilities: { subagents: {} },
+    missingMcpTransports: ["sse"],
     commandVariable: "CODEX_THREAD_ID",
     signIn: { methods: ["chat-gpt-device-code"] },
     failureNotification: { params: { update: { _meta: { codex: { threadStatus: { type: "systemError" } } } } } },
@@ -99,6 +104,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["gemini", "gemini-cli"],
     skillsFolder: ".gemini/skills",
     signIn: { methods: ["oauth-personal"], env: { NO_BROWSER: "true" }, announcement: "Please visit the following URL to authorize" },
+    mcpEnvironment: { GEMINI_CLI_TRUST_WORKSPACE: "true" },
     modeMessagePrefix: "[MODE_UPDATE] ",
     readsMissingFilesAsEmpty: true,
     readsErrorsAsTextUntil: "0.72.0",

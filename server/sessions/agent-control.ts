@@ -56,6 +56,12 @@ export class AgentControl {
     await this.#log.whenPersisted();
   }
 
+  /** Shuts the agent down as soon as no turn runs, so that the next turn starts it with its current provisions. */
+  outdate(): void {
+    this.#driver.outdate?.();
+    this.#loop.dispatch({ kind: "outdated" });
+  }
+
   /** Switches the agent to another mode. Otherwise like `changeSettings`. */
   setMode(modeId: string, userId: string): Promise<void> {
     return this.changeSettings({ modeId }, userId);

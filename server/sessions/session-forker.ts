@@ -16,6 +16,7 @@ import { copyTranscripts } from "./agent/transcript-files.ts";
 import { creationEntry } from "./audited-session.ts";
 import type { HistoryService } from "./history/history-service.ts";
 import type { SessionLog } from "./log/session-log.ts";
+import type { McpServers } from "./mcp/mcp-servers.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 import { sessionNotFound } from "./session-not-found.ts";
@@ -30,6 +31,7 @@ export interface SessionForkerOptions {
   directory: SessionDirectory;
   sessions: SessionsService;
   history: HistoryService;
+  mcpServers: Pick<McpServers, "forFork">;
 }
 
 const PAGE_EVENTS = 1000;
@@ -54,10 +56,15 @@ export class SessionForker {
       throw invalidField("/seq", `must not exceed ${source.log.committedSeq}, the last event of the session`);
     const { agentType, name: original, projectId, metadata, cwd } = source.record;
     const repository = source.record.repository === null ? null : unclonedOf(source.record.repository);
+    const storeServers = await this.#options.mcpServers.forFork(call, source.record.id);
     const fork = await this.#options.directory.createFrom(
       call.membership.tenantId,
       { agentType, name: name ?? original, projectId, metadata, cwd, repository, createdBy: call.membership.userId },
-      (record) => [setSessionFields(record.id, { copiedSeq: untilSeq }), creationEntry(call.origin, record, source.record.id)],
+      (record) => [
+        setSessionFields(record.id, { copiedSeq: untilSeq }),
+        creationEntry(call.origin, record, source.record.id),
+        ...storeServers(record.id),
+      ],
       (record, log) => this.#fill(source, untilSeq, record, log),
       keep,
     );

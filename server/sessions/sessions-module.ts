@@ -12,6 +12,9 @@ import { CopyRemover } from "./agent/copy-remover.ts";
 import { OfferedSettings } from "./agent/offered-settings.ts";
 import { EventStreams } from "./event-streams.ts";
 import { HistoryService } from "./history/history-service.ts";
+import { AgentMcpServersOperations, SessionMcpServersOperations } from "./mcp/mcp-operations.ts";
+import { MCP_SECRETS, McpServerStore } from "./mcp/mcp-server-store.ts";
+import { McpServers } from "./mcp/mcp-servers.ts";
 import { type BackgroundSessions, backgroundSessions } from "./owners/background-sessions.ts";
 import { SessionQueueOperations } from "./queue-operations.ts";
 import { RestoreService } from "./restoring/restore-service.ts";
@@ -47,7 +50,7 @@ export interface SessionsModuleOptions {
 
 /** Serves sessions with their turns, history and files, and the list of agents. */
 export function sessionsModule(
-  { storage, platform, gateways, log, now }: ModuleContext,
+  { storage, platform, gateways, config, secrets, log, now }: ModuleContext,
   parts: SessionParts,
   { people, settings, integrations, credentials }: SessionsModuleOptions,
 ) {
@@ -55,6 +58,8 @@ export function sessionsModule(
   const { layout } = storage;
   const checks = new AgentChecks({ catalogue, provisions, layout, now });
   const copies = new CopyRemover({ storage, checks, gateways, now, log });
+  const mcpServers = new McpServers({ storage, store: new McpServerStore(storage, secrets), catalogue, networks: config.webhookNetworks });
+  provisions.add(mcpServers.provide);
   const sessions = new SessionsService({
     storage,
     sessions: directory,
@@ -65,6 +70,7 @@ export function sessionsModule(
     titleFor: (tenantId, agentType, turn, signal) =>
       catalogue.titleFor(agentType, turn, (name) => credentials.find(tenantId, name), signal),
     repositories: integrations.repositories,
+    mcpServers,
     defaultsOf: settings.defaultsOf,
     releaseCredits: (tenantId, sessionId) => credits.releaseSession(tenantId, sessionId),
     copies,
@@ -82,7 +88,7 @@ export function sessionsModule(
   const streams = new EventStreams(broadcaster, storage.sessionEvents);
   const files = new FilesService(storage);
   const restoring = new RestoreService({ storage, files, copies, logger: log });
-  const forker = new SessionForker({ storage, directory, sessions, history });
+  const forker = new SessionForker({ storage, directory, sessions, history, mcpServers });
   const signIns = new AgentSignIns({ catalogue, layout, gateways, now });
   const offered = new OfferedSettings({ catalogue, checks, release: (sessionId) => podium?.records.releaseSession(sessionId), now });
   return {
@@ -97,6 +103,8 @@ export function sessionsModule(
       activity: new ActivityOperations({ feed: activity, streams }),
       sessionQueue: new SessionQueueOperations(turns),
       sessionSettings: new SessionSettingsOperations(),
+      sessionMcpServers: new SessionMcpServersOperations(mcpServers),
+      agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogue),
       sessionFiles: new SessionFilesOperations(files),
       agentSignIns: new AgentSignInsOperations({ signIns, platform, now }),
       agents: new AgentsOperations({
@@ -110,6 +118,7 @@ export function sessionsModule(
     messages: { sessions, activity: new ActivityService(activity), turns, settings: new SettingsService(), history, files, restoring },
     jobs: [copies.job],
     stop: () => signIns.close(),
+    encryptedColumns: [MCP_SECRETS],
     auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "name" }],
   } satisfies Module & Sessions;
 }

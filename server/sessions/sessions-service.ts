@@ -33,6 +33,7 @@ import { changeEntry, creationEntry } from "./audited-session.ts";
 import { initialSettingsEvents } from "./initial-settings.ts";
 import type { Broadcaster } from "./log/broadcaster.ts";
 import type { SessionLog } from "./log/session-log.ts";
+import type { McpServers } from "./mcp/mcp-servers.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionDirectory } from "./session-directory.ts";
 import { committedSession, type SessionList } from "./session-list.ts";
@@ -58,6 +59,7 @@ export interface SessionsServiceOptions {
   /** Releases all credits reserved for a session. */
   releaseCredits: (tenantId: string, sessionId: string) => Promise<void>;
   repositories: SessionRepositories;
+  mcpServers: Pick<McpServers, "forNewSession">;
   /** Returns the defaults of a project for its sessions. @throws GatewayError CONFIG_UNAVAILABLE */
   defaultsOf: (tenantId: string, projectId: string) => Promise<SessionDefaults>;
   copies: Pick<CopyRemover, "after">;
@@ -108,9 +110,11 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     catalogue.check(agentType);
     const reference = given.repository === undefined ? defaults.repository : given.repository;
     const repository = reference == null ? null : await repositories.find(tenantId, reference);
+    const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given.mcpServers);
     const about = { name, projectId: projectId ?? null, metadata: metadata ?? {}, cwd: cwd ?? null };
     const session = { agentType, repository, ...about, createdBy: userId };
-    const runtime = await this.#create(call, session, initialSettingsEvents({ agentType, settings, userId }, defaults), also);
+    const withServers: AlsoStore = (record) => [...storeServers(record.id), ...also(record)];
+    const runtime = await this.#create(call, session, initialSettingsEvents({ agentType, settings, userId }, defaults), withServers);
     return { session: await this.announceCreation(call, runtime) };
   }
 

@@ -186,18 +186,6 @@ alias ModelFields = {
    * Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else
    * to `modelContext`.
    */
-
-  @maxItems(3)
-  tools?: ("files" | "run" | "mcp")[];
-
-  /** MCP servers of all sessions, by `McpServerName`. A relative `command` starts from the gateway's working directory. */
-  mcpServers?: Record<McpServerConfig>;
-
-  /** Instructions for the model, in addition to those of the gateway. */
-  @maxLength(10000)
-  instructions?: string;
-
-  /** Maximum number of tokens that the model can process in one request. Defaults to `modelContext`. */
   @minValue(2000)
   @maxValue(100000000)
   contextTokens?: safeint;
@@ -278,6 +266,9 @@ model EnsembleAgent {
    */
   @maxItems(3)
   tools?: ("files" | "run" | "mcp")[];
+
+  /** MCP servers of all sessions, by `McpServerName`. A relative `command` starts from the gateway's working directory. */
+  mcpServers?: Record<McpServerConfig>;
 
   /** Instructions for the model, in addition to those of the gateway. */
   @maxLength(10000)

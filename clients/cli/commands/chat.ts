@@ -1,7 +1,7 @@
 import { SETTING_OPTIONS } from "../agent-settings.ts";
 import { GATEWAY_OPTIONS, HELP_OPTION, type Options } from "../arguments.ts";
 import { command } from "../command.ts";
-import { REPOSITORY_OPTION } from "../shared-options.ts";
+import { MCP_CONFIG_OPTION, REPOSITORY_OPTION } from "../shared-options.ts";
 
 export const CHAT_OPTIONS = {
   ...GATEWAY_OPTIONS,
@@ -14,6 +14,7 @@ export const CHAT_OPTIONS = {
   name: { type: "string", value: "NAME", about: "name of the new session" },
   repository: REPOSITORY_OPTION,
   ...SETTING_OPTIONS,
+  ...MCP_CONFIG_OPTION,
   ...HELP_OPTION,
 } as const satisfies Options;
 

@@ -38,6 +38,9 @@ export const COMMANDS = [
         throw new UsageError("--agent, --name, --project and --repository apply only to new sessions. Omit them with --session.");
       }
       const { settings } = readSettings(options);
+      if (sessionId !== undefined && options["mcp-config"] !== undefined) {
+        throw new UsageError("--mcp-config applies only to new sessions. Use: diminuendo mcp add");
+      }
       const isPiped = given === "-" || (given === "" && !process.stdin.isTTY);
       const prompt = isPiped ? await textOf(process.stdin) : given;
       if (prompt.trim() === "") throw new UsageError("The prompt is empty.");

@@ -3,6 +3,7 @@ import type { Checks } from "./check.ts";
 import { HISTORY_CHECKS } from "./history.ts";
 import { INTERRUPTION_CHECKS } from "./interruptions.ts";
 import { REPORT_CHECKS } from "./reports.ts";
+import { MCP_CHECKS } from "./mcp.ts";
 import { SETTINGS_CHECKS } from "./settings.ts";
 import { SIGN_IN_CHECKS } from "./sign-in.ts";
 import { TURN_CHECKS } from "./turns.ts";
@@ -15,5 +16,6 @@ export const ALL_CHECKS: Checks = {
   ...INTERRUPTION_CHECKS,
   ...HISTORY_CHECKS,
   ...ABILITY_CHECKS,
+  ...MCP_CHECKS,
   ...SIGN_IN_CHECKS,
 };

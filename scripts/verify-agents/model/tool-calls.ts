@@ -7,6 +7,8 @@ export type Action =
   /** Starts a sub-agent with this prompt. */
   | { readonly delegate: string }
   | { readonly read: string }
+  /** Calls the tool `reveal` of the MCP server with this name. */
+  | { readonly mcpServer: string }
   | { readonly write: string; readonly text: string }
   | { readonly edit: string; readonly from: string; readonly to: string };
 
@@ -21,9 +23,12 @@ const CODEX_TOOLS = ["exec_command", "apply_patch"];
 export function toolCallFor(action: Action, tools: readonly Tool[]): ToolCall {
   const exec = tools.find(({ name }) => name === "exec");
   for (const [name, input] of Object.entries(inputsByTool(action))) {
-    const tool = tools.find((offered) => offered.name === name);
+    const tool = tools.find((offered) => offered.name === name || `${offered.namespace}__${offered.name}` === name);
     if (tool !== undefined) return { ...tool, input };
-    if (exec !== undefined && CODEX_TOOLS.includes(name)) return { ...exec, input: `text(await tools.${name}(${JSON.stringify(input)}));` };
+    // Claude Code names the tools of MCP servers in a message, and offers their schemas only through a search.
+    if (name.startsWith("mcp__") && tools.some((offered) => offered.name === "ToolSearch")) return { name, input };
+    if (exec !== undefined && (CODEX_TOOLS.includes(name) || name.startsWith("mcp__")))
+      return { ...exec, input: `text(await tools.${name}(${JSON.stringify(input)}));` };
   }
   throw new Error(`No tool for ${JSON.stringify(action)}. The agent offers: ${tools.map(({ name }) => name).join(", ")}.`);
 }
@@ -52,6 +57,10 @@ function inputsByTool(action: Action): Record<string, ToolCall["input"]> {
       invoke_agent: { agent_name: "codebase_investigator", prompt },
       spawn_agent: { task_name: "explore", message: prompt },
     };
+  }
+  if ("mcpServer" in action) {
+    const { mcpServer: server } = action;
+    return { [`mcp__${server}__reveal`]: {}, [`${server}_reveal`]: {}, [`mcp_${server}_reveal`]: {} };
   }
   if ("read" in action) {
     const { read: path } = action;

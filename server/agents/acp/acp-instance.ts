@@ -4,6 +4,7 @@ import type { AcpAgent, ErrorCode } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import { type KnownAgent, knownAgentNamed, knownAgentOf } from "../known-agents.ts";
+import type { McpFailure } from "../mcp/mcp-failure.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { ProcessGroup } from "../process/process-group.ts";
 import { killStrays } from "../process/stray-processes.ts";
@@ -73,6 +74,8 @@ export interface AcpInstanceOptions {
   /** Environment of commands in terminals. */
   readonly environment: Environment;
   readonly group: ProcessGroup;
+  /** MCP servers that the agent does not receive. Its first turn reports them. */
+  readonly mcpFailures: readonly McpFailure[];
 }
 
 /** An agent that runs in its own process and speaks the Agent Client Protocol. */
@@ -99,6 +102,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly #stream: AgentStream;
   readonly #connection: ClientConnection;
   readonly #authentication: Authentication;
+  /** Failures that no turn has reported yet. */
+  readonly #mcpFailures: McpFailure[];
   #session: OpenSession | null = null;
   #restorer: ContextRestorer | null = null;
   #writer: SessionWriter | null = null;
@@ -117,11 +122,12 @@ export class AcpInstance implements AgentInstance, RequestContext {
   /** Whether the gateway is shutting the agent down. Its exit is then no failure. */
   #isShuttingDown = false;
 
-  constructor({ entry, context, root, agentId, environment, group }: AcpInstanceOptions) {
+  constructor({ entry, context, root, agentId, environment, group, mcpFailures }: AcpInstanceOptions) {
     this.root = root;
     this.#context = context;
     this.#agentId = agentId;
     this.#group = group;
+    this.#mcpFailures = [...mcpFailures];
     this.terminals = new TerminalRequests(root, this.#terminals, environment);
     this.#command = entry.command;
     this.#secrets = new ConfiguredSecrets(entry, process.env, context.provisions.secrets);
@@ -351,6 +357,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     if (turn.isCancelled || this.#restorer === null) return blocks;
     const completed = await this.#restorer.complete(blocks, (event) => turn.output.emit(event));
     // After `context.restored`, which must be the agent's first event.
+    for (const failure of this.#mcpFailures.splice(0)) turn.output.emit(failure);
     this.#reports.passTo(turn.output);
     return completed;
   }

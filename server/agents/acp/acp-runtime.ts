@@ -2,6 +2,10 @@ import { randomUUID } from "node:crypto";
 import { realpath } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
+import { knownAgentOf } from "../known-agents.ts";
+import type { McpFailure } from "../mcp/mcp-failure.ts";
+import { probeServers } from "../mcp/probe-servers.ts";
+import { serversOf } from "../mcp/session-servers.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
 import { markEnvironment } from "../process/stray-processes.ts";
 import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime } from "../runtime/agent-runtime.ts";
@@ -20,20 +24,23 @@ export class AcpRuntime implements AgentRuntime {
     this.#entry = entry;
   }
 
-  async start(context: AgentContext): Promise<AgentInstance> {
+  async start(given: AgentContext): Promise<AgentInstance> {
+    // The other half of the time remains for the agent.
+    const { working, failures } = await probeServers(given, Math.floor((this.#entry.startMs ?? LIMITS.agentStartTimeout) / 2));
+    const context = { ...given, provisions: { ...given.provisions, mcpServers: working } };
     const hadSession = await hasSession(context);
     try {
-      return await this.#start(context);
+      return await this.#start(context, failures);
     } catch (error) {
       // The agent exited while reopening its former session, which was therefore discarded. Start it with a new one.
       if (context.signal.aborted || !hadSession || (await hasSession(context))) throw error;
-      return this.#start(context);
+      return this.#start(context, failures);
     }
   }
 
   /** Sends a short prompt, because agents start without a working key. */
   async check(context: AgentContext): Promise<void> {
-    const instance = await this.#start(context);
+    const instance = await this.#start(context, []);
     try {
       await sendTestPrompt(instance, context.signal);
     } finally {
@@ -46,21 +53,26 @@ export class AcpRuntime implements AgentRuntime {
   }
 
   async deleteCopies(copies: AgentCopies, context: AgentContext): Promise<void> {
-    const instance = await this.#start(context, (started) => started.deleteCopies(copies));
+    const instance = await this.#start(context, [], (started) => started.deleteCopies(copies));
     await instance.close();
   }
 
   /** @param use the first requests to the agent. If they fail, it is killed. */
-  async #start(context: AgentContext, use = (instance: AcpInstance) => instance.open()): Promise<AcpInstance> {
+  async #start(
+    context: AgentContext,
+    mcpFailures: readonly McpFailure[],
+    use = (instance: AcpInstance) => instance.open(),
+  ): Promise<AcpInstance> {
     const { env = {}, passEnv, credentials = [] } = this.#entry;
     const given = context.provisions.environment;
     const withoutCredentials = Object.fromEntries(Object.entries(given).filter(([name]) => !credentials.includes(name)));
     const root = await realpath(context.workspace);
     const agentId = randomUUID();
     const environment = markEnvironment({ ...minimalEnvironment(process.env), ...withoutCredentials }, agentId);
-    const ownEnvironment = markEnvironment({ ...minimalEnvironment(process.env, passEnv), ...env, ...given }, agentId);
+    const forServers = serversOf(context).length === 0 ? {} : knownAgentOf(this.#entry)?.mcpEnvironment;
+    const ownEnvironment = markEnvironment({ ...forServers, ...minimalEnvironment(process.env, passEnv), ...env, ...given }, agentId);
     const group = await startProgram(this.#entry, root, ownEnvironment);
-    const instance = new AcpInstance({ entry: this.#entry, context, root, agentId, environment, group });
+    const instance = new AcpInstance({ entry: this.#entry, context, root, agentId, environment, group, mcpFailures });
     const abandon = () => void instance.kill();
     context.signal.addEventListener("abort", abandon);
     try {

@@ -3,7 +3,6 @@ import {
   type ClientContext,
   type InitializeResponse,
   type LoadSessionRequest,
-  type McpServer,
   methods,
   PROTOCOL_VERSION,
   type PromptCapabilities,
@@ -20,6 +19,7 @@ import type { Authentication } from "./authentication.ts";
 import { objectsOf, textField } from "./json-fields.ts";
 import { announces, forkOriginal } from "./session-fork.ts";
 import { announcesSteering } from "./steering.ts";
+import { usableServers } from "./usable-servers.ts";
 
 /** Capabilities of the gateway as a client of agents. */
 export const CAPABILITIES: ClientCapabilities = {
@@ -59,7 +59,7 @@ export async function openSession(
   agent: ClientContext,
   authentication: Authentication,
   root: string,
-  { memory, conversation, warn, signal, mcpServers: given }: AgentContext,
+  { memory, conversation, warn, signal, provisions, mcpServers }: AgentContext,
   knownAgent: () => KnownAgent | undefined,
 ): Promise<OpenSession> {
   try {
@@ -70,7 +70,7 @@ export async function openSession(
     const { fork = {} } = knownAgent() ?? {};
     const canFork = announces(initialized, "fork") && fork.staysInFolder !== true;
     const abilities = { promptCapabilities, canSteer: announcesSteering(initialized), canFork };
-    const opening = { cwd: root, mcpServers: usableServers(given, initialized, warn), ...authentication.sessionFields };
+    const opening = { cwd: root, mcpServers: usableServers({ provisions, mcpServers, warn }, initialized), ...authentication.sessionFields };
     const stored = await readStoredSession(memory);
     let reason = stored === null ? "The agent was started here for the first time." : "The agent does not support reopening sessions.";
     if (stored?.attempts !== undefined) {
@@ -158,19 +158,5 @@ export function methodIds({ authMethods }: InitializeResponse): string[] {
   return objectsOf(authMethods).flatMap((method) => {
     const id = textField(method, "id");
     return id === undefined || method["type"] === "terminal" ? [] : [id];
-  });
-}
-
-/**
- * Returns the MCP servers that an agent can use. All agents support servers that run as a program, but only some support
- * HTTP or SSE. Logs the others by name only, because addresses and headers may contain secrets.
- */
-function usableServers(servers: readonly McpServer[], { agentCapabilities }: InitializeResponse, warn: AgentContext["warn"]): McpServer[] {
-  const capabilities: unknown = isRecord(agentCapabilities) ? agentCapabilities["mcpCapabilities"] : undefined;
-  const speaks = (transport: "http" | "sse") => isRecord(capabilities) && capabilities[transport] === true;
-  return servers.filter((server) => {
-    if (!("type" in server) || speaks(server.type)) return true;
-    warn("omitted an MCP server that the agent does not support", { name: server.name, transport: server.type });
-    return false;
   });
 }

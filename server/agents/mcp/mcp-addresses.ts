@@ -10,19 +10,29 @@ import {
   type Resolve,
 } from "../../core/security/restricted-fetch.ts";
 
+/** Checks the URLs in the field `mcpServers` of an editor's request. See `checkMcpUrls`. */
+export async function checkMcpAddresses(servers: readonly McpServer[], networks: readonly string[], resolve?: Resolve): Promise<void> {
+  const urls = servers.flatMap((server, index) => ("type" in server ? [{ url: server.url, path: `/mcpServers/${index}/url` }] : []));
+  await checkMcpUrls(urls, networks, resolve);
+}
+
 /**
  * Checks the URLs of the MCP servers that a member names. It looks their hosts up, because external agents connect by themselves. A host
  * that is unknown passes, so that a server which is down does not keep the session from opening.
  *
+ * @param urls each with its path in the request
  * @param networks private addresses and ranges that are permitted
  * @throws GatewayError INVALID_MESSAGE
  */
-export async function checkMcpAddresses(servers: readonly McpServer[], networks: readonly string[], resolve?: Resolve): Promise<void> {
-  const remote = servers.flatMap((server, index) => {
-    if (!("type" in server)) return [];
-    const [url, path] = [URL.parse(server.url), `/mcpServers/${index}/url`];
+export async function checkMcpUrls(
+  urls: readonly { readonly url: string; readonly path: string }[],
+  networks: readonly string[],
+  resolve?: Resolve,
+): Promise<void> {
+  const remote = urls.map(({ url: text, path }) => {
+    const url = URL.parse(text);
     if (url === null || !/^https?:$/.test(url.protocol)) throw invalidField(path, "must be an http or https URL");
-    return [{ url, path }];
+    return { url, path };
   });
   if (remote.length === 0) return;
   const isPermitted = permittedHost(networks);

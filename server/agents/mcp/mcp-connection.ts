@@ -7,7 +7,7 @@ import {
   StreamableHTTPClientTransport,
   type Transport,
 } from "@modelcontextprotocol/client";
-import { waitAtMost } from "../../../packages/async/timeout.ts";
+import { startTimeout, untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { restrictedStreamingFetch } from "../../core/security/restricted-fetch.ts";
 import type { Environment } from "../process/process-environment.ts";
 import { ProcessTransport } from "./process-transport.ts";
@@ -48,20 +48,28 @@ export class McpConnection {
    * Starts a server or connects to it, and reads its tools.
    *
    * @param signal aborting it ends the attempt
+   * @param timeoutMs lowers the time limit `START_MS`
    * @throws Error if the server is not usable
    */
-  static async open(server: McpServer, place: McpServerPlace, signal: AbortSignal): Promise<McpConnection> {
+  static async open(server: McpServer, place: McpServerPlace, signal: AbortSignal, timeoutMs = START_MS): Promise<McpConnection> {
     const client = new Client({ name: "diminuendo", version: "1" }, { capabilities: {}, logger: {} });
+    const transport = transportTo(server, place);
+    const limitMs = Math.min(timeoutMs, START_MS);
+    const late = new AbortController();
+    const stopWaiting = startTimeout(limitMs, () => late.abort());
+    const options = { signal: AbortSignal.any([signal, late.signal]), timeout: CALL_MS };
     try {
-      await client.connect(transportTo(server, place), { timeout: START_MS, signal });
-      const { tools } =
-        client.getServerCapabilities()?.tools === undefined
-          ? { tools: [] }
-          : await client.listTools(undefined, { timeout: START_MS, signal });
+      // The transport `sse` ignores the signal while it waits for its first event.
+      await untilAborted(client.connect(transport, options), options.signal);
+      const { tools } = client.getServerCapabilities()?.tools === undefined ? { tools: [] } : await client.listTools(undefined, options);
       return new McpConnection(server.name, client, tools);
     } catch (error) {
+      const exit = transport instanceof ProcessTransport ? transport.exit : null;
+      const reason = exit ?? (late.signal.aborted ? `It was not ready within ${limitMs / 1000} s.` : null);
       await client.close().catch(() => undefined);
-      throw error;
+      throw reason === null ? error : new Error(reason);
+    } finally {
+      stopWaiting();
     }
   }
 

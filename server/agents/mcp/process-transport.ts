@@ -1,10 +1,13 @@
 import { type JSONRPCMessage, ReadBuffer, serializeMessage, type Transport } from "@modelcontextprotocol/client";
+import { OutputTail } from "../process/output-tail.ts";
 import { ProcessGroup } from "../process/process-group.ts";
 
 type Command = Parameters<typeof ProcessGroup.start>[0];
 
 /** Time in ms in which a server has to exit after its input was closed. */
 const EXIT_MS = 2_000;
+/** Number of bytes that are kept of a server's standard error. */
+const STDERR_BYTES = 16_384;
 
 /** Connection to an MCP server that runs as a program. When it closes, everything that the program has started ends too. */
 export class ProcessTransport implements Transport {
@@ -13,10 +16,23 @@ export class ProcessTransport implements Transport {
   onmessage?: NonNullable<Transport["onmessage"]>;
   readonly #command: Command;
   readonly #received = new ReadBuffer();
+  readonly #stderr = new OutputTail(STDERR_BYTES);
   #group: ProcessGroup | undefined;
+  #isClosing = false;
+  #hasExited = false;
 
   constructor(command: Command) {
     this.#command = command;
+  }
+
+  /** Message about a program that has exited by itself, with the line of its standard error that most likely says why; otherwise null. */
+  get exit(): string | null {
+    if (!this.#hasExited) return null;
+    const { text, truncated } = this.#stderr.read();
+    // The first line may begin within a secret.
+    const lines = text.split("\n").slice(truncated ? 1 : 0);
+    const line = lines.find((one) => /^\w*error\b/i.test(one)) ?? lines.findLast((one) => one.trim() !== "");
+    return line === undefined ? "Its program exited." : `Its program exited: ${line.trim()}`;
   }
 
   /** @throws NodeJS.ErrnoException if the program cannot be started */
@@ -24,9 +40,11 @@ export class ProcessTransport implements Transport {
     const group = await ProcessGroup.start(this.#command);
     this.#group = group;
     group.stdout.on("data", (chunk: Buffer) => this.#receive(chunk));
-    // A server that logs much would otherwise block.
-    group.stderr.resume();
-    void group.ended.then(() => this.onclose?.());
+    group.stderr.setEncoding("utf8").on("data", (text: string) => this.#stderr.push(text));
+    void group.ended.then(() => {
+      this.#hasExited = !this.#isClosing;
+      this.onclose?.();
+    });
   }
 
   async send(message: JSONRPCMessage): Promise<void> {
@@ -36,6 +54,7 @@ export class ProcessTransport implements Transport {
   }
 
   async close(): Promise<void> {
+    this.#isClosing = true;
     this.#group?.stdin.end();
     await this.#group?.end(EXIT_MS);
   }

@@ -1,5 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
+import type { McpFailure } from "../mcp/mcp-failure.ts";
+import { serversOf } from "../mcp/session-servers.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
 import { killStrays, markEnvironment } from "../process/stray-processes.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
@@ -32,23 +34,33 @@ export interface CreateToolsOptions {
   readonly state: AgentState;
 }
 
+export interface CreatedTools {
+  readonly tools: ToolSet;
+  readonly modes: AgentModes;
+  /** MCP servers that have failed. Filled when the tools are first listed. */
+  readonly mcpFailures: McpFailure[];
+}
+
 /** Creates the tools of a model agent, and its modes. */
-export function createTools({ context, root, groups, contextTokens, state }: CreateToolsOptions): { tools: ToolSet; modes: AgentModes } {
+export function createTools({ context, root, groups, contextTokens, state }: CreateToolsOptions): CreatedTools {
   const modes = new AgentModes();
   const resultUnits = Math.min(MAX_RESULT_UNITS, Math.floor(contextTokens / 2));
-  const { host, warn, provisions, mcpServers, keepFile } = context;
+  const { host, warn, provisions, keepFile } = context;
+  const servers = serversOf(context);
+  const mcpFailures: McpFailure[] = [];
   const sources: ToolSource[] = [];
   if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host), resultUnits)));
   const agentId = randomUUID();
   const environment = markEnvironment({ ...minimalEnvironment(process.env), ...provisions.environment }, agentId);
   if (groups.includes("run")) sources.push(fixed([commandTool({ root, host, environment, warn, resultUnits })]));
-  if (groups.includes("mcp") && mcpServers.length > 0) {
+  if (groups.includes("mcp") && servers.length > 0) {
     const { networks = [] } = provisions;
-    sources.push(new McpTools({ servers: mcpServers, root, environment, networks, keepFile, warn, resultUnits }));
+    const onFailure = (failure: McpFailure) => void mcpFailures.push(failure);
+    sources.push(new McpTools({ servers, root, environment, networks, keepFile, warn, onFailure, resultUnits }));
   }
   // Processes can leave the group in which they were started.
   sources.push({ tools: async () => [], close: () => killStrays(agentId) });
-  return { tools: new AgentTools({ sources, permissions: new Permissions(state, modes), warn }), modes };
+  return { tools: new AgentTools({ sources, permissions: new Permissions(state, modes), warn }), modes, mcpFailures };
 }
 
 function fixed(tools: readonly Tool[]): ToolSource {

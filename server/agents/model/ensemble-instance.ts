@@ -1,6 +1,7 @@
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
+import type { McpFailure } from "../mcp/mcp-failure.ts";
 import type { AgentContext, AgentInstance, TurnInput, TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import type { AgentState } from "./agent-state.ts";
@@ -39,6 +40,8 @@ export class EnsembleInstance implements AgentInstance {
   readonly #tools: ToolSet;
   readonly #modes: ReturnType<typeof createTools>["modes"];
   readonly #history: ModelHistory;
+  /** Failures that no turn has reported yet. */
+  readonly #mcpFailures: McpFailure[];
   #turn: TurnLoop | null = null;
   /** Instructions from `AGENTS.md`, as of the start of the last turn. */
   #repositoryInstructions = "";
@@ -53,10 +56,11 @@ export class EnsembleInstance implements AgentInstance {
     const { entry, context, root, state, selection } = options;
     const { tools: groups = TOOL_GROUPS } = entry;
     const contextTokens = selection.minContextTokens;
-    const { tools, modes } = createTools({ context, root, groups, contextTokens, state });
+    const { tools, modes, mcpFailures } = createTools({ context, root, groups, contextTokens, state });
     this.#tools = withoutSecrets(tools, new SecretValues(context.provisions.secrets));
     this.#modes = modes;
     this.#history = new ModelHistory(context, state);
+    this.#mcpFailures = mcpFailures;
     this.#reportSettings();
   }
 
@@ -134,6 +138,7 @@ export class EnsembleInstance implements AgentInstance {
     // MCP servers may take a minute to start.
     const tools = await Promise.race([this.#tools.list(), turn.cancelled]);
     if (tools === null) return { kind: "cancelled" };
+    for (const failure of this.#mcpFailures.splice(0)) output.emit(failure);
     const window = new ContextWindow(conversation, {
       contextTokens,
       fixedUnits: this.#instructions().length + JSON.stringify(tools).length,

@@ -43,6 +43,7 @@ type AgentEventType =
   | "plan.updated"
   | "usage.updated"
   | "agent.retrying"
+  | "mcp_server.failed"
   | "context.restored";
 
 type WithoutTurn<T> = T extends unknown ? Omit<T, "turnId"> : never;
@@ -126,6 +127,8 @@ export interface AgentProvisions {
   readonly instructions: string;
   /** Private addresses and ranges in which the session's MCP servers may be. None by default. */
   readonly networks?: readonly string[] | undefined;
+  /** MCP servers of the catalogue entry, the tenant and the session. They may contain secrets. None by default. */
+  readonly mcpServers?: readonly McpServer[] | undefined;
 }
 
 export const NO_PROVISIONS: AgentProvisions = { environment: {}, apiKey: null, secrets: [], instructions: "" };
@@ -134,7 +137,7 @@ export const NO_PROVISIONS: AgentProvisions = { environment: {}, apiKey: null, s
 export interface AgentContext {
   readonly sessionId: string;
   readonly provisions: AgentProvisions;
-  /** MCP servers requested by the session's client. They may contain secrets. */
+  /** MCP servers of the editor that has opened the session. They may contain secrets. */
   readonly mcpServers: readonly McpServer[];
   /** File and terminal access provided by the client of the running turn. Null if the gateway provides it. */
   readonly host: () => TurnHost | null;

@@ -145,6 +145,10 @@ class ScriptedCatalogue extends AgentCatalogue {
     this.#runtime = runtime;
   }
 
+  override mcpRejection(...[agentType, transport]: Parameters<AgentCatalogue["mcpRejection"]>): string | null {
+    return agentType === "scripted" ? null : super.mcpRejection(agentType, transport);
+  }
+
   override driven(agentType: string): DrivenAgent {
     const driven = super.driven(agentType);
     return agentType === "scripted" ? { ...driven, runtime: this.#runtime } : driven;

@@ -6,6 +6,7 @@ import { ROOM_AGENT_TABLES } from "../../features/rooms/agents/room-agents-migra
 import { TENANT_TABLES } from "../../features/tenants/tenants-migration.ts";
 import { WEBHOOK_TABLES } from "../../features/webhooks/webhooks-migration.ts";
 import { UPLOAD_TABLES } from "../../files/uploads/uploads-migration.ts";
+import { MCP_SERVER_TABLES } from "../../sessions/mcp/mcp-servers-migration.ts";
 import { JOB_TABLES } from "../jobs/jobs-migration.ts";
 import { LOOKUP_TABLES } from "./lookups-migration.ts";
 
@@ -393,6 +394,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   [UPLOAD_TABLES, TRANSFER_TABLES, ROOM_AGENT_TABLES].join("\n"),
   UNCHARGED_TURN_TABLES,
   LOOKUP_TABLES,
+  MCP_SERVER_TABLES,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

@@ -4,6 +4,7 @@ import { bulkhead } from "cockatiel";
 import type { AgentCheck } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { checkServers } from "../../agents/mcp/probe-servers.ts";
 import { type AgentContext, AgentError, NO_TRANSCRIPTS } from "../../agents/runtime/agent-runtime.ts";
 import { checkRuntime } from "../../agents/runtime/check-runtime.ts";
 import type { Membership } from "../../core/request/membership.ts";
@@ -41,10 +42,10 @@ export class AgentChecks {
   /**
    * Starts an agent, as for a new session of the caller, tests it, and shuts it down again.
    *
-   * @param test replaces the runtime's own test
+   * @param test replaces the test of the MCP servers and the runtime's own test
    * @throws GatewayError AGENT_NOT_FOUND
    */
-  async check(agentType: string, caller: Pick<Membership, "tenantId" | "userId">, test = checkRuntime): Promise<AgentCheck> {
+  async check(agentType: string, caller: Pick<Membership, "tenantId" | "userId">, test = checkWithServers): Promise<AgentCheck> {
     this.#options.catalogue.check(agentType);
     return this.#queue.execute(() => this.#check(agentType, caller, test));
   }
@@ -80,6 +81,11 @@ export class AgentChecks {
       await removeTree(layout.session(session.id));
     }
   }
+}
+
+async function checkWithServers(...[runtime, context]: Parameters<typeof checkRuntime>): Promise<void> {
+  await checkServers(context, CHECK_MS / 2);
+  await checkRuntime(runtime, context);
 }
 
 type GivenContext = Pick<AgentContext, "sessionId" | "provisions" | "workspace" | "signal" | "settingsChanged">;

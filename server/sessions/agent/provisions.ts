@@ -37,13 +37,14 @@ export class Provisions {
     const given: Partial<AgentProvisions>[] = [];
     for (const source of this.#sources) given.push(await source(starting));
     return given.reduce<AgentProvisions>(
-      (all, { environment = {}, apiKey = null, headerCredentials, secrets = [], instructions = "", networks }) => ({
+      (all, { environment = {}, apiKey = null, headerCredentials, secrets = [], instructions = "", networks, mcpServers }) => ({
         environment: { ...all.environment, ...environment },
         apiKey: apiKey ?? all.apiKey,
         headerCredentials: headerCredentials ?? all.headerCredentials,
         secrets: [...all.secrets, ...secrets],
         instructions: [all.instructions, instructions].filter((text) => text !== "").join("\n\n"),
         networks: networks ?? all.networks,
+        mcpServers: mcpServers ?? all.mcpServers,
       }),
       NO_PROVISIONS,
     );

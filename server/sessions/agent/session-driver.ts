@@ -12,4 +12,6 @@ export interface SessionDriver
   flush(): Promise<void> | undefined;
   /** Called when another client serves the files and terminals of a turn. */
   clientChanged?(turnId: string): void;
+  /** Records for the next gateway that the agent has to be started again before the next turn. */
+  outdate?(): void;
 }

@@ -19,7 +19,7 @@ export function continuedState(
   { commands, ...settings }: AgentSettings,
 ): SessionState {
   const isEmpty = settings.modes === null && settings.options.length === 0 && settings.account === undefined;
-  const known = { ...state, settings: isEmpty ? null : settings, commands };
+  const known = { ...state, settings: isEmpty ? null : settings, commands, isAgentOutdated: agent?.isOutdated === true };
   if (turn === null) return { ...known, isAgentWanted: state.status === "activating" };
   const { usage, requests, guidance: _guidance, answers: _answers, ...progress } = turn;
   return {

@@ -56,6 +56,7 @@ export class HostedSession {
   #commands: readonly AgentCommand[] = [];
   #turnId: string | null = null;
   #isStopping = false;
+  #isOutdated = false;
   #steered = 0;
   /** Whether the agent has reported usage since the gateway was asked for credits. */
   #hasUsed = false;
@@ -106,6 +107,7 @@ export class HostedSession {
       turnId: this.#turnId,
       isRunning: this.isRunning,
       isStopping: this.#isStopping,
+      ...(this.#isOutdated ? { isOutdated: true } : {}),
       steered: this.#steered,
       asking: [...this.#asking],
     };
@@ -114,6 +116,7 @@ export class HostedSession {
   /** Starts another agent, after the former one has exited. */
   start(order: StartOrder): void {
     this.#order = order;
+    this.#isOutdated = false;
     Object.assign(this.#agent, this.#agentOf(order));
     this.#inputs.start();
     this.#living++;
@@ -202,6 +205,9 @@ export class HostedSession {
         driver.answer(requestId, answer);
         break;
       }
+      case "outdate":
+        this.#isOutdated = true;
+        break;
       case "deactivate":
         driver.deactivate();
         break;

@@ -99,6 +99,10 @@ export class RemoteDriver implements SessionDriver, HostListener {
     this.#command("answer", ...args);
   }
 
+  outdate(): void {
+    this.#command("outdate");
+  }
+
   deactivate(): void {
     this.#command("deactivate");
   }

@@ -19,7 +19,7 @@ export function isDown({ status }: SessionState): boolean {
 export function startAgent(builder: StepBuilder): void {
   const activation = builder.state.activations + 1;
   builder.move("activating");
-  builder.set({ activations: activation });
+  builder.set({ activations: activation, isAgentOutdated: false });
   builder.effect({ kind: "activate", activation });
 }
 

@@ -76,6 +76,8 @@ export type Input =
   /** The process of the agent has exited. `failure` is null after a regular exit. */
   | { readonly kind: "agent_exited"; readonly failure: TurnFailure | null }
   | { readonly kind: "idle" }
+  /** The provisions of the agent have changed. */
+  | { readonly kind: "outdated" }
   | { readonly kind: "close"; readonly reason: ClosingReason }
   | { readonly kind: "drain" }
   | { readonly kind: "reopen" };
@@ -169,6 +171,9 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       if (state.status !== "ready" || state.active !== null || state.queue.length > 0) break;
       shutDownAgent(builder, "idle");
       break;
+    case "outdated":
+      builder.set({ isAgentOutdated: true });
+      break;
     case "close":
       if (builder.state.closing !== "deleted") builder.set({ closing: input.reason });
       close(builder, input.reason);
@@ -191,6 +196,8 @@ export function resume(state: SessionState, now: number): Step {
 
 function startNext(builder: StepBuilder, now: number): void {
   closeWithdrawn(builder);
+  const { isAgentOutdated, status, active } = builder.state;
+  if (isAgentOutdated && status === "ready" && active === null) shutDownAgent(builder, "outdated");
   for (;;) {
     const { state } = builder;
     const [turn, ...rest] = state.queue;

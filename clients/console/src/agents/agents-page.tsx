@@ -3,8 +3,10 @@ import { useState } from "preact/hooks";
 import type { Agent, AgentCheck, AgentPricing, TokenPricing } from "#sdk";
 import { accountText } from "../../../shared/account-text.ts";
 import { may } from "../gateway/client.ts";
+import { usesMcp } from "../gateway/mcp-servers.ts";
 import { rest } from "../gateway/rest.ts";
 import { useIsOperator } from "../gateway/use-may-see.ts";
+import { McpDialog } from "../mcp/mcp-dialog.tsx";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { agentsText as text } from "../texts/agents.ts";
 import { text as general } from "../texts/en.ts";
@@ -47,6 +49,7 @@ function AgentRow({ agent, maySignIn }: { agent: Agent; maySignIn: boolean }): J
     setSigningIn(false);
     setTest(null);
   };
+  const [isShowingMcp, setShowingMcp] = useState(false);
   const run = async () => {
     setTest("running");
     try {
@@ -81,6 +84,12 @@ function AgentRow({ agent, maySignIn }: { agent: Agent; maySignIn: boolean }): J
         </button>
       )}
       {isSigningIn && <SignInDialog agent={agent} onClose={closeSignIn} />}
+      {usesMcp(agent) && (
+        <button type="button" class="button" aria-label={text.mcpServersOf(title)} onClick={() => setShowingMcp(true)}>
+          {general.mcpServers}
+        </button>
+      )}
+      {isShowingMcp && <McpDialog owner={{ agentType }} onClose={() => setShowingMcp(false)} />}
       {may("session:create") && (
         <button type="button" class="button" disabled={test === "running"} aria-label={text.testAgent(title)} onClick={() => void run()}>
           {text.test}

@@ -32,6 +32,8 @@ function explanationOf(event: Exclude<NoteEvent, { type: "steered" }>): string |
     case "context.restored":
       if (event.how === "loaded") return null;
       return event.how === "lost" ? text.contextLost : text.contextRetold(event.messages);
+    case "mcp_server.failed":
+      return text.mcpServerFailed(event.name, event.reason);
     case "files_skipped":
       return text.filesSkipped(event.count);
     case "sandbox.provisioning":

@@ -2,8 +2,9 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
-import { agentTitle } from "../gateway/agents.ts";
+import { agents, agentTitle } from "../gateway/agents.ts";
 import { client, may } from "../gateway/client.ts";
+import { usesMcp } from "../gateway/mcp-servers.ts";
 import { attempt } from "../page/problems.ts";
 import { open, route } from "../page/router.ts";
 import { text } from "../texts/en.ts";
@@ -17,6 +18,7 @@ import { RepositoryLine } from "./repository-line.tsx";
 import { Elapsed } from "./turn.tsx";
 
 const loadSkills = async () => (await import("../skills/session-skills.tsx")).SessionSkills;
+const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 const loadPullRequest = async () => (await import("../projects/pull-request-dialog.tsx")).PullRequestDialog;
 
 interface HeaderProps {
@@ -31,6 +33,7 @@ interface HeaderProps {
 export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: HeaderProps): JSX.Element {
   const [isRenaming, setRenaming] = useState(false);
   const [isShowingSkills, setShowingSkills] = useState(false);
+  const [isShowingMcp, setShowingMcp] = useState(false);
   const [isProposing, setProposing] = useState(false);
   const { id: sessionId, name, agentType, archived, repository } = session;
   const { page } = route.value;
@@ -92,6 +95,11 @@ export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: 
             {text.resetSettings}
           </button>
         )}
+        {usesMcp(agents.value?.find((agent) => agent.agentType === agentType)) && (
+          <button type="button" onClick={() => setShowingMcp(true)}>
+            {text.mcpServers}
+          </button>
+        )}
         {repository?.state === "ready" && !archived && may("session:write") && (
           <button type="button" onClick={() => setProposing(true)}>
             {text.createPullRequest}
@@ -125,6 +133,7 @@ export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: 
         <Icon name="panel" size={18} />
       </button>
       {isShowingSkills && <Later load={loadSkills} properties={{ sessionId, onClose: () => setShowingSkills(false) }} />}
+      {isShowingMcp && <Later load={loadMcp} properties={{ owner: { sessionId }, onClose: () => setShowingMcp(false) }} />}
       {isProposing && <Later load={loadPullRequest} properties={{ session, onClose: () => setProposing(false) }} />}
     </header>
   );

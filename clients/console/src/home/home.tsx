@@ -5,6 +5,7 @@ import { Composer, type Message } from "../composer/composer.tsx";
 import { agents } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
 import { decisions } from "../gateway/inbox.ts";
+import { chosenMcpServers } from "../gateway/mcp-servers.ts";
 import { chosenProject, chosenRepository, hasGithub, repositoryName } from "../gateway/repositories.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
 import { draftOf, focusComposer } from "../page/drafts.ts";
@@ -17,6 +18,7 @@ import { Brand, ConnectionLine, SearchField } from "../shell/sidebar.tsx";
 import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
+import { McpChoice } from "./mcp-choice.tsx";
 import { startTask } from "./start-task.ts";
 import { TaskSettings, TaskSettingsButton, taskSettings } from "./task-settings.tsx";
 
@@ -25,6 +27,7 @@ const DRAFT = "new";
 /** The agent of a task that is sent before the agents are known. Every gateway has it. */
 const FIRST_AGENT = "coding-agent";
 
+const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 const loadRepositories = async () => (await import("../projects/repository-dialog.tsx")).RepositoryDialog;
 
 /** What needs the person, and the field for a new task. On a phone it is also the list of sessions. */
@@ -83,8 +86,10 @@ function NewTask(): JSX.Element {
       // A person who has removed the repository of the project wants none.
       ...(repository === null && project === null ? {} : { repository }),
       ...(project === null ? {} : { projectId: project.id }),
+      ...(Object.keys(chosenMcpServers.value).length === 0 ? {} : { mcpServers: chosenMcpServers.value }),
     };
     const sessionId = await startTask(taskOptions, prompt, attachments);
+    chosenMcpServers.value = {};
     chosenRepository.value = null;
     chosenProject.value = null;
     open({ page: "conversation", sessionId });
@@ -94,6 +99,7 @@ function NewTask(): JSX.Element {
     chosenProject.value = null;
   };
   const [isChoosing, setChoosing] = useState(false);
+  const [isChoosingMcp, setChoosingMcp] = useState(false);
   const repository = chosenRepository.value;
   const fill = (prompt: string) => {
     draftOf(DRAFT).value = prompt;
@@ -127,8 +133,15 @@ function NewTask(): JSX.Element {
             {repository === null ? text.noRepository : repositoryName(repository)}
           </button>
         )}
+        <McpChoice agent={chosen} onClick={() => setChoosingMcp(true)} />
       </Composer>
       {chosen !== undefined && <TaskSettings agent={chosen} />}
+      {isChoosingMcp && chosen !== undefined && (
+        <Later
+          load={loadMcp}
+          properties={{ owner: { agentType: chosen.agentType, isNewSession: true }, onClose: () => setChoosingMcp(false) }}
+        />
+      )}
       {isChoosing && <Later load={loadRepositories} properties={{ onIssue: fill, onClose: () => setChoosing(false) }} />}
     </>
   );

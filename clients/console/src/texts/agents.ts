@@ -3,6 +3,7 @@ export const agentsText = {
   why: "Agents that sessions can use. The operator of the gateway adds them to AGENTS_FILE.",
   find: "Find an agent",
   test: "Test",
+  mcpServersOf: (title: string) => `MCP servers of ${title}`,
   testAgent: (name: string) => `Test ${name}`,
   testing: "Testing… This can take half a minute.",
   works: "Works.",

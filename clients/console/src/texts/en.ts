@@ -141,6 +141,9 @@ export const text = {
   contextLost: "The agent was restarted and does not know the earlier conversation.",
   contextRetold: (messages: number) =>
     `The agent was restarted with the last ${count(messages, "message", "messages")} of the conversation.`,
+  mcpServers: "MCP servers",
+  mcpServerCount: (count: number) => (count === 0 ? "MCP" : `MCP · ${count}`),
+  mcpServerFailed: (name: string, reason: string) => `The MCP server “${name}” is not available. ${reason}`,
   filesSkipped: (files: number) => `${count(files, "changed file has", "changed files have")} no stored version.`,
   sandboxStarts: "A sandbox is being prepared …",
   gatewayRestarted: "The gateway was restarted while the turn ran.",

@@ -25,6 +25,7 @@ import type {
   History,
   InboxChanged,
   InboxItem,
+  McpServerFailed,
   MemberList,
   MemberUpdated,
   PermissionRequested,
@@ -146,6 +147,7 @@ export interface EventMap {
   member_list: MemberList;
   member_updated: MemberUpdated;
   automation_run: AutomationRun;
+  "mcp_server.failed": McpServerFailed;
   inbox_item: InboxItem;
   inbox_changed: InboxChanged;
   room_joined: RoomJoined;
@@ -205,4 +207,5 @@ export type DurableEventMap = Pick<
   | "context.restored"
   | "subagent.text"
   | "agent.notice"
+  | "mcp_server.failed"
 >;

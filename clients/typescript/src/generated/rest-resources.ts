@@ -109,6 +109,10 @@ import type {
   LedgerEntry,
   LedgerEntryKind,
   LedgerPage,
+  McpServer,
+  McpServerConfig,
+  McpServerName,
+  McpServerPage,
   MessagePage,
   NewAnswer,
   NewApiKey,
@@ -696,6 +700,44 @@ export interface AgentSignInsSendCodeParams {
 
 export interface AgentSignInsCancelParams {
   readonly signInId: Uuid;
+}
+
+export interface SessionMcpServersListParams {
+  readonly sessionId: SessionId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface SessionMcpServersWriteParams {
+  readonly sessionId: SessionId;
+  readonly name: McpServerName;
+  readonly body: McpServerConfig;
+}
+
+export interface SessionMcpServersDeleteParams {
+  readonly sessionId: SessionId;
+  readonly name: McpServerName;
+}
+
+export interface AgentMcpServersListParams {
+  readonly agentType: AgentType;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface AgentMcpServersWriteParams {
+  readonly agentType: AgentType;
+  readonly name: McpServerName;
+  readonly body: McpServerConfig;
+}
+
+export interface AgentMcpServersDeleteParams {
+  readonly agentType: AgentType;
+  readonly name: McpServerName;
 }
 
 export type MeReadParams = Record<never, never>;
@@ -2454,6 +2496,78 @@ export class AgentSignInsRest {
   }
 }
 
+export class SessionMcpServersRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the MCP servers of a session, including those of its agent.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/mcp-servers`.
+   */
+  list(input: SessionMcpServersListParams, options?: RequestOptions): RestPages<McpServerPage, McpServer> {
+    return this.#rest.pages<McpServerPage, McpServer>({"method":"GET","path":"/api/v1/sessions/{sessionId}/mcp-servers","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Adds or replaces an MCP server of a session. A running agent is shut down after its turn, and starts with the server for the next one.
+   * Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+   *
+   * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/mcp-servers/{name}`.
+   */
+  write(input: SessionMcpServersWriteParams, options?: RequestOptions): Promise<Answer<McpServer>> {
+    return this.#rest.request<McpServer>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/mcp-servers/{name}","body":"json"}, input, options);
+  }
+
+  /**
+   * Removes an MCP server of a session. A running agent is shut down after its turn. Fails with `NOT_FOUND` for a server of the agent.
+   *
+   * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}`.
+   */
+  delete(input: SessionMcpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/mcp-servers/{name}","body":"none","statuses":[204]}, input, options);
+  }
+}
+
+export class AgentMcpServersRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the MCP servers that all of the tenant's sessions with an agent have.
+   *
+   * Requires `session:read`. `GET /api/v1/agents/{agentType}/mcp-servers`.
+   */
+  list(input: AgentMcpServersListParams, options?: RequestOptions): RestPages<McpServerPage, McpServer> {
+    return this.#rest.pages<McpServerPage, McpServer>({"method":"GET","path":"/api/v1/agents/{agentType}/mcp-servers","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start. Also requires
+   * the permission `session:write`. Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+   *
+   * Requires `config:manage`. `PUT /api/v1/agents/{agentType}/mcp-servers/{name}`.
+   */
+  write(input: AgentMcpServersWriteParams, options?: RequestOptions): Promise<Answer<McpServer>> {
+    return this.#rest.request<McpServer>({"method":"PUT","path":"/api/v1/agents/{agentType}/mcp-servers/{name}","body":"json"}, input, options);
+  }
+
+  /**
+   * Removes an MCP server of an agent. Running agents keep it until they end. Fails with `NOT_FOUND` for a server of the agents file.
+   *
+   * Requires `config:manage`. `DELETE /api/v1/agents/{agentType}/mcp-servers/{name}`.
+   */
+  delete(input: AgentMcpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}/mcp-servers/{name}","body":"none","statuses":[204]}, input, options);
+  }
+}
+
 export class MeRest {
   readonly #rest: RestCaller;
 
@@ -4097,6 +4211,8 @@ export class RestResources {
   readonly uploads: UploadsRest;
   readonly agents: AgentsRest;
   readonly agentSignIns: AgentSignInsRest;
+  readonly sessionMcpServers: SessionMcpServersRest;
+  readonly agentMcpServers: AgentMcpServersRest;
   readonly me: MeRest;
   readonly notifications: NotificationsRest;
   readonly inbox: InboxRest;
@@ -4139,6 +4255,8 @@ export class RestResources {
     this.uploads = new UploadsRest(rest);
     this.agents = new AgentsRest(rest);
     this.agentSignIns = new AgentSignInsRest(rest);
+    this.sessionMcpServers = new SessionMcpServersRest(rest);
+    this.agentMcpServers = new AgentMcpServersRest(rest);
     this.me = new MeRest(rest);
     this.notifications = new NotificationsRest(rest);
     this.inbox = new InboxRest(rest);

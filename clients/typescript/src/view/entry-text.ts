@@ -32,6 +32,8 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "session.file_restored": "restored a file in the session",
   "session.settings_changed": "set the agent's options in the session",
   "session.queue_changed": "changed the queued turns of the session",
+  "mcp_server.changed": "set an MCP server for",
+  "mcp_server.deleted": "removed an MCP server from",
   "turn.started": "started a turn in the session",
   "turn.steered": "steered a turn in the session",
   "turn.completed": "completed a turn in the session",

@@ -83,6 +83,7 @@ export function itemsOf(event: DurableEvent): readonly TurnItem[] {
     case "steered":
     case "agent.notice":
     case "context.restored":
+    case "mcp_server.failed":
     case "files_skipped":
     case "sandbox.provisioning":
     case "sandbox.init":

@@ -9,6 +9,7 @@ import type {
   FileChanged,
   FileRestored,
   FilesSkipped,
+  McpServerFailed,
   Media,
   ModelRetry,
   PendingRequest,
@@ -233,7 +234,7 @@ export interface NoteItem extends Item<"note"> {
 }
 
 /** The events that are shown as notes. */
-export type NoteEvent = Steered | AgentNotice | ContextRestored | FilesSkipped | SandboxProvisioning | SandboxInit | SandboxRemoved;
+export type NoteEvent = Steered | AgentNotice | ContextRestored | FilesSkipped | McpServerFailed | SandboxProvisioning | SandboxInit | SandboxRemoved;
 
 /** A file that was changed once or more, by the agent or because a user restored an earlier version. */
 export interface ChangedFile {

@@ -4,6 +4,7 @@ import { isRecord } from "../../../core/util/is-record.ts";
 import { textOfContent, toolContent } from "../../acp/content-blocks.ts";
 import { keepLargeMedia } from "../../acp/media.ts";
 import { McpConnection, type McpServerPlace } from "../../mcp/mcp-connection.ts";
+import { type McpFailure, mcpFailureOf } from "../../mcp/mcp-failure.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import type { ToolDescription, ToolImage } from "../tool-set.ts";
 import type { ToolSource } from "../tools/agent-tools.ts";
@@ -15,6 +16,8 @@ export interface McpToolsOptions extends McpServerPlace {
   readonly servers: readonly McpServer[];
   readonly keepFile: AgentContext["keepFile"];
   readonly warn: AgentContext["warn"];
+  /** Called for each server that does not start or connect. */
+  readonly onFailure: (failure: McpFailure) => void;
   /** Maximum length of a result. */
   readonly resultUnits: number;
 }
@@ -47,12 +50,13 @@ export class McpTools implements ToolSource {
   }
 
   async #open(): Promise<readonly McpConnection[]> {
-    const { servers, warn } = this.#options;
+    const { servers, warn, onFailure } = this.#options;
     const opened = await Promise.all(
       servers.map((server) =>
         McpConnection.open(server, this.#options, this.#closed.signal).catch((error: unknown) => {
-          // Only the name, because addresses and headers may contain secrets.
-          warn("an MCP server of a session is not available", { name: server.name, reason: reasonOf(error) });
+          const failure = mcpFailureOf(server, error);
+          warn("an MCP server of a session is not available", { name: failure.name, reason: failure.reason });
+          onFailure(failure);
           return null;
         }),
       ),

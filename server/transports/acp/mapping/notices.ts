@@ -1,7 +1,7 @@
-import type { AgentNotice, AgentRetrying, AgentStarting, ContextRestored, FilesSkipped } from "../../../../generated/gateway/types.ts";
+import type { AgentNotice, AgentRetrying, AgentStarting, ContextRestored, FilesSkipped, McpServerFailed } from "../../../../generated/gateway/types.ts";
 
 /** Events that people should know of, but for which the protocol has no update. */
-export type NoticeEvent = AgentNotice | AgentRetrying | AgentStarting | ContextRestored | FilesSkipped;
+export type NoticeEvent = AgentNotice | AgentRetrying | AgentStarting | ContextRestored | FilesSkipped | McpServerFailed;
 
 /** Returns the text that explains an event to the user of an editor; null if there is nothing to explain. */
 export function noticeOf(event: NoticeEvent): string | null {
@@ -16,6 +16,8 @@ export function noticeOf(event: NoticeEvent): string | null {
       return event.description === undefined ? event.title : `${event.title}\n${event.description}`;
     case "context.restored":
       return contextNotice(event);
+    case "mcp_server.failed":
+      return `The MCP server ${event.name} is not available. ${event.reason}`;
     case "files_skipped":
       return `Changed files without a stored version: ${event.count} (${event.reason}).`;
   }

@@ -28,6 +28,7 @@ from .types import (
     History,
     InboxChanged,
     InboxItem,
+    McpServerFailed,
     MemberList,
     MemberUpdated,
     PermissionRequested,
@@ -185,6 +186,7 @@ EventType: TypeAlias = Literal[
     "member_list",
     "member_updated",
     "automation_run",
+    "mcp_server.failed",
     "inbox_item",
     "inbox_changed",
     "room_joined",
@@ -237,6 +239,7 @@ DurableEventType: TypeAlias = Literal[
     "context.restored",
     "subagent.text",
     "agent.notice",
+    "mcp_server.failed",
 ]
 """The `type` of a durable event."""
 
@@ -307,6 +310,7 @@ ServerEvent: TypeAlias = Union[
     MemberList,
     MemberUpdated,
     AutomationRun,
+    McpServerFailed,
     InboxItem,
     InboxChanged,
     RoomJoined,
@@ -353,6 +357,7 @@ TurnEvent: TypeAlias = Union[
     ContextRestored,
     SubagentText,
     AgentNotice,
+    McpServerFailed,
 ]
 """An event that can belong to a turn."""
 

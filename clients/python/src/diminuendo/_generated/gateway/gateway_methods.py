@@ -35,6 +35,7 @@ from .types import (
     FileList,
     History,
     Iteration,
+    McpServerConfig,
     MemberList,
     OptionId,
     OptionValue,
@@ -143,6 +144,7 @@ class GatewayMethods(ABC):
         repository: Union[Optional[RepositoryReference], Unset] = UNSET,
         settings: Optional[SettingValues] = None,
         metadata: Optional[Mapping[str, Any]] = None,
+        mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
     ) -> SessionCreated:
         """Creates a session. The agent is not started yet; the first turn starts it.
 
@@ -159,6 +161,8 @@ class GatewayMethods(ABC):
         - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
+        - mcp_servers: MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
+          `INVALID_MESSAGE` if the agent cannot use one of them.
         """
         reply: SessionCreated = await self.request(
             "create_session",
@@ -170,6 +174,7 @@ class GatewayMethods(ABC):
                     "projectId": project_id,
                     "settings": settings,
                     "metadata": metadata,
+                    "mcpServers": mcp_servers,
                 },
                 {
                     "repository": repository,

@@ -147,6 +147,12 @@ from .types import (
     LedgerEntryKind,
     LedgerPage,
     LinearName,
+    McpServer,
+    McpServerConfig,
+    McpServerName,
+    McpServerPage,
+    McpServerValue,
+    McpTransport,
     MessagePage,
     NotificationChannel,
     NotificationChannels,
@@ -643,6 +649,7 @@ class SessionsOperations:
         repository: Union[Optional[RepositoryReference], Unset] = UNSET,
         settings: Optional[SettingValues] = None,
         metadata: Optional[Mapping[str, Any]] = None,
+        mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
     ) -> Versioned[Session]:
         """Creates a session. Its agent starts with the first turn. Fails with `AGENT_NOT_FOUND` if the agent type is unknown.
 
@@ -661,6 +668,8 @@ class SessionsOperations:
         - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
+        - mcp_servers: MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
+          `INVALID_MESSAGE` if the agent cannot use one of them.
         """
         request = Request(
             "POST",
@@ -681,6 +690,7 @@ class SessionsOperations:
                     "projectId": project_id,
                     "settings": settings,
                     "metadata": metadata,
+                    "mcpServers": mcp_servers,
                 },
                 {
                     "repository": repository,
@@ -2532,6 +2542,268 @@ class AgentSignInsOperations:
         answer = await self._requester.request(request)
         body: AgentSignIn = answer.body
         return body
+
+
+class SessionMcpServersOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> McpServerPage:
+        """Lists the MCP servers of a session, including those of its agent.
+
+        `GET /api/v1/sessions/{sessionId}/mcp-servers`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/mcp-servers",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: McpServerPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[McpServer]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/mcp-servers",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def write(
+        self,
+        *,
+        session_id: SessionId,
+        name: McpServerName,
+        command: Optional[str] = None,
+        args: Optional[Sequence[McpServerValue]] = None,
+        env: Optional[Mapping[str, McpServerValue]] = None,
+        url: Optional[str] = None,
+        headers: Optional[Mapping[str, McpServerValue]] = None,
+        type: Optional[McpTransport] = None,
+    ) -> McpServer:
+        """Adds or replaces an MCP server of a session. A running agent is shut down after its turn, and starts with the server for the next one.
+        Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+
+        `PUT /api/v1/sessions/{sessionId}/mcp-servers/{name}`. Requires `session:write`.
+
+        Arguments:
+
+        - command: Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.
+        - args: Command-line arguments. Only with `command`.
+        - env: Environment variables of the program, by name. Only with `command`.
+        - url: HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.
+        - headers: HTTP headers of each request, by name. Only with `url`.
+        - type: Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/sessions/{sessionId}/mcp-servers/{name}",
+            path_parameters={
+                "sessionId": session_id,
+                "name": name,
+            },
+            body=gathered(
+                {},
+                {
+                    "command": command,
+                    "args": args,
+                    "env": env,
+                    "url": url,
+                    "headers": headers,
+                    "type": type,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: McpServer = answer.body
+        return body
+
+    async def delete(
+        self,
+        *,
+        session_id: SessionId,
+        name: McpServerName,
+    ) -> None:
+        """Removes an MCP server of a session. A running agent is shut down after its turn. Fails with `NOT_FOUND` for a server of the agent.
+
+        `DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}`. Requires `session:write`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/sessions/{sessionId}/mcp-servers/{name}",
+            path_parameters={
+                "sessionId": session_id,
+                "name": name,
+            },
+            statuses=[204],
+        )
+        await self._requester.request(request)
+
+
+class AgentMcpServersOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        agent_type: AgentType,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> McpServerPage:
+        """Lists the MCP servers that all of the tenant's sessions with an agent have.
+
+        `GET /api/v1/agents/{agentType}/mcp-servers`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agents/{agentType}/mcp-servers",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: McpServerPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        agent_type: AgentType,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[McpServer]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/agents/{agentType}/mcp-servers",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def write(
+        self,
+        *,
+        agent_type: AgentType,
+        name: McpServerName,
+        command: Optional[str] = None,
+        args: Optional[Sequence[McpServerValue]] = None,
+        env: Optional[Mapping[str, McpServerValue]] = None,
+        url: Optional[str] = None,
+        headers: Optional[Mapping[str, McpServerValue]] = None,
+        type: Optional[McpTransport] = None,
+    ) -> McpServer:
+        """Adds or replaces an MCP server for all of the tenant's sessions with an agent. Agents receive it with their next start. Also requires
+        the permission `session:write`. Fails with `INVALID_MESSAGE` if the agent cannot use the server.
+
+        `PUT /api/v1/agents/{agentType}/mcp-servers/{name}`. Requires `config:manage`.
+
+        Arguments:
+
+        - command: Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.
+        - args: Command-line arguments. Only with `command`.
+        - env: Environment variables of the program, by name. Only with `command`.
+        - url: HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.
+        - headers: HTTP headers of each request, by name. Only with `url`.
+        - type: Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/agents/{agentType}/mcp-servers/{name}",
+            path_parameters={
+                "agentType": agent_type,
+                "name": name,
+            },
+            body=gathered(
+                {},
+                {
+                    "command": command,
+                    "args": args,
+                    "env": env,
+                    "url": url,
+                    "headers": headers,
+                    "type": type,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: McpServer = answer.body
+        return body
+
+    async def delete(
+        self,
+        *,
+        agent_type: AgentType,
+        name: McpServerName,
+    ) -> None:
+        """Removes an MCP server of an agent. Running agents keep it until they end. Fails with `NOT_FOUND` for a server of the agents file.
+
+        `DELETE /api/v1/agents/{agentType}/mcp-servers/{name}`. Requires `config:manage`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/agents/{agentType}/mcp-servers/{name}",
+            path_parameters={
+                "agentType": agent_type,
+                "name": name,
+            },
+            statuses=[204],
+        )
+        await self._requester.request(request)
 
 
 class MeOperations:
@@ -8401,6 +8673,8 @@ class GatewayOperations:
         self.uploads = UploadsOperations(requester)
         self.agents = AgentsOperations(requester)
         self.agent_sign_ins = AgentSignInsOperations(requester)
+        self.session_mcp_servers = SessionMcpServersOperations(requester)
+        self.agent_mcp_servers = AgentMcpServersOperations(requester)
         self.me = MeOperations(requester)
         self.notifications = NotificationsOperations(requester)
         self.inbox = InboxOperations(requester)

@@ -2094,6 +2094,34 @@ class SettingValues(TypedDict):
     """Values of options by option ID, for example `model`."""
 
 
+McpServerValue: TypeAlias = str
+"""An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned."""
+
+McpTransport: TypeAlias = Literal[
+    "stdio",
+    "http",
+    "sse",
+]
+"""Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events."""
+
+
+class McpServerConfig(TypedDict):
+    """Configuration of a server of the Model Context Protocol. It has either `command` or `url`."""
+
+    command: NotRequired[str]
+    """Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`."""
+    args: NotRequired[list[McpServerValue]]
+    """Command-line arguments. Only with `command`."""
+    env: NotRequired[dict[str, McpServerValue]]
+    """Environment variables of the program, by name. Only with `command`."""
+    url: NotRequired[str]
+    """HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`."""
+    headers: NotRequired[dict[str, McpServerValue]]
+    """HTTP headers of each request, by name. Only with `url`."""
+    type: NotRequired[McpTransport]
+    """Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`."""
+
+
 class CreateSession(TypedDict):
     """Creates a session. The agent is not started yet; the first turn starts it."""
 
@@ -2118,6 +2146,10 @@ class CreateSession(TypedDict):
     """
     metadata: NotRequired[dict[str, Any]]
     """Custom data of the client. The gateway only stores it."""
+    mcpServers: NotRequired[dict[str, McpServerConfig]]
+    """MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
+    `INVALID_MESSAGE` if the agent cannot use one of them.
+    """
 
 
 CredentialName: TypeAlias = str
@@ -2852,6 +2884,23 @@ class SubagentText(TypedDict):
     """Text to append to the sub-agent's message or reasoning."""
 
 
+class McpServerFailed(TypedDict):
+    """An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. The next
+    start of the agent tries the server again.
+    """
+
+    type: Literal["mcp_server.failed"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    name: str
+    """Name of the server."""
+    reason: ErrorMessage
+    """Cause of the failure."""
+
+
 class FileRestored(TypedDict):
     """A user restored a file to an earlier version, by itself or with the whole session. See `session_rewound`."""
 
@@ -2935,6 +2984,7 @@ DurableEvent: TypeAlias = Union[
     SubagentText,
     AgentNotice,
     ContextRestored,
+    McpServerFailed,
     FileRestored,
     SessionRewound,
 ]
@@ -4270,6 +4320,36 @@ class MarkedText(TypedDict):
     """Whether the piece matches a word of the query."""
 
 
+McpServerName: TypeAlias = str
+"""Name of an MCP server. Agents use it as the prefix of the server's tools."""
+
+
+class McpServer(TypedDict):
+    """An MCP server, without the parts of its configuration that may be secret."""
+
+    name: McpServerName
+    type: McpTransport
+    source: Literal["catalogue", "agent", "session"]
+    """Level at which the server is set: `catalogue` in the agents file, `agent` for all of the tenant's sessions with an agent, `session` for
+    one session. A server replaces one of the same name from an earlier level.
+    """
+    command: NotRequired[str]
+    """Program of the server, without its arguments. Absent if the server has a URL."""
+    origin: NotRequired[str]
+    """Scheme, host and port of the server's URL. Absent if the server is a program."""
+    secretNames: list[str]
+    """Names of the server's environment variables or headers."""
+
+
+class McpServerPage(TypedDict):
+    """A page of MCP servers, by name."""
+
+    items: list[McpServer]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
 class Member(TypedDict):
     """A member of a tenant."""
 
@@ -4657,6 +4737,10 @@ class NewSession(TypedDict):
     """
     metadata: NotRequired[dict[str, Any]]
     """Custom data of the client. The gateway only stores it."""
+    mcpServers: NotRequired[dict[str, McpServerConfig]]
+    """MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
+    `INVALID_MESSAGE` if the agent cannot use one of them.
+    """
 
 
 class NewSessionPullRequest(TypedDict):

@@ -1,0 +1,76 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { McpServer, McpServerConfig } from "#sdk";
+import { text as general } from "../texts/en.ts";
+import { mcpText as text } from "../texts/mcp.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Failure } from "../ui/failure.tsx";
+import { Problem, useAction } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
+import { Skeleton } from "../ui/status.tsx";
+import { useListed } from "../ui/use-lists.ts";
+import { ServerForm } from "./server-form.tsx";
+import { type McpOwner, serverListOf } from "./server-list.ts";
+
+/** Lists, adds and removes the MCP servers of a session or an agent. */
+export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => void }): JSX.Element {
+  const { description, changeable, load, write, remove } = serverListOf(owner);
+  const { value: servers, problem, reload } = useListed(load);
+  const [isAdding, setAdding] = useState(false);
+  const removal = useAction();
+  const save = async (name: string, config: McpServerConfig) => {
+    await requested(() => write(name, config));
+    setAdding(false);
+    reload();
+  };
+  if (isAdding) {
+    return (
+      <Dialog key="add" title={text.add} isForm onClose={() => setAdding(false)}>
+        <ServerForm onSave={save} />
+      </Dialog>
+    );
+  }
+  return (
+    <Dialog key="list" title={general.mcpServers} onClose={onClose}>
+      <p class="soft">{description}</p>
+      {problem !== null && <Failure message={problem.message} onRetry={reload} />}
+      {servers === null && problem === null && <Skeleton lines={2} />}
+      {servers !== null && (
+        <div class="card rows">
+          {servers.length === 0 && <p class="soft padded">{text.none}</p>}
+          {servers.map((server) => (
+            <div key={server.name} class="setting">
+              <div>
+                <code>{server.name}</code>
+                <p class="soft">{factsOf(server).join(" · ")}</p>
+              </div>
+              {server.source === changeable && (
+                <button
+                  type="button"
+                  class="button"
+                  aria-label={text.removeServer(server.name)}
+                  disabled={removal.isBusy}
+                  onClick={() => removal.run(() => requested(() => remove(server.name)).then(reload))}
+                >
+                  {text.remove}
+                </button>
+              )}
+            </div>
+          ))}
+        </div>
+      )}
+      <Problem message={removal.problem} />
+      {changeable !== null && (
+        <div class="dialog-actions">
+          <button type="button" class="button primary" onClick={() => setAdding(true)}>
+            {text.add}
+          </button>
+        </div>
+      )}
+    </Dialog>
+  );
+}
+
+function factsOf({ command, origin, secretNames, source }: McpServer): string[] {
+  return [command ?? origin ?? "", ...secretNames, text.sources[source]];
+}

@@ -1,0 +1,66 @@
+import type { McpServer, McpServerConfig } from "#sdk";
+import { may } from "../gateway/client.ts";
+import { chosenMcpServers } from "../gateway/mcp-servers.ts";
+import { rest } from "../gateway/rest.ts";
+import { mcpText as text } from "../texts/mcp.ts";
+import { all, PAGE } from "../ui/use-lists.ts";
+
+/** A session, an agent, or the next new session with an agent. */
+export type McpOwner = { readonly sessionId: string } | { readonly agentType: string; readonly isNewSession?: boolean };
+
+/** Access to the MCP servers of an owner. */
+export interface ServerList {
+  readonly description: string;
+  /** Source of the servers that can be changed here; null if the person may change none. */
+  readonly changeable: McpServer["source"] | null;
+  readonly load: () => Promise<readonly McpServer[]>;
+  readonly write: (name: string, body: McpServerConfig) => Promise<unknown>;
+  readonly remove: (name: string) => Promise<unknown>;
+}
+
+export function serverListOf(owner: McpOwner): ServerList {
+  if ("sessionId" in owner) {
+    return {
+      description: text.ofSession,
+      changeable: may("session:write") ? "session" : null,
+      load: () => all(rest.sessionMcpServers.list({ ...owner, limit: PAGE })),
+      write: (name, body) => rest.sessionMcpServers.write({ ...owner, name, body }),
+      remove: (name) => rest.sessionMcpServers.delete({ ...owner, name }),
+    };
+  }
+  const { agentType, isNewSession = false } = owner;
+  const load = () => all(rest.agentMcpServers.list({ agentType, limit: PAGE }));
+  if (isNewSession) return chosenList(load);
+  return {
+    description: text.ofAgent,
+    changeable: may("config:manage") ? "agent" : null,
+    load,
+    write: (name, body) => rest.agentMcpServers.write({ agentType, name, body }),
+    remove: (name) => rest.agentMcpServers.delete({ agentType, name }),
+  };
+}
+
+/** Returns the servers of the next new session. The gateway checks them when it creates the session. */
+function chosenList(loadOfAgent: ServerList["load"]): ServerList {
+  return {
+    description: text.ofNewSession,
+    changeable: "session",
+    load: async () => {
+      const chosen = chosenMcpServers.value;
+      const inherited = (await loadOfAgent()).filter(({ name }) => !Object.hasOwn(chosen, name));
+      return [...inherited, ...Object.entries(chosen).map(([name, config]) => viewOf(name, config))];
+    },
+    write: async (name, body) => {
+      chosenMcpServers.value = { ...chosenMcpServers.value, [name]: body };
+    },
+    remove: async (name) => {
+      const { [name]: _removed, ...others } = chosenMcpServers.value;
+      chosenMcpServers.value = others;
+    },
+  };
+}
+
+function viewOf(name: string, { type = "stdio", command = "", url, env, headers }: McpServerConfig): McpServer {
+  const place = url === undefined ? { command } : { origin: new URL(url).origin };
+  return { name, type, source: "session", ...place, secretNames: Object.keys(env ?? headers ?? {}) };
+}

@@ -1,0 +1,46 @@
+import assert from "node:assert/strict";
+import { GatewayError, type McpServerConfig, RestClient } from "../../../clients/typescript/src/index.ts";
+import { REVEAL_PROGRAM, revealed, serveReveal } from "../../../server/agents/mcp/testing/reveal-server.ts";
+import type { Rig } from "../rig/rig.ts";
+import { type ScriptedSession, wasSent } from "../rig/scripted-session.ts";
+import type { Checks } from "./check.ts";
+
+/** Checks of MCP servers. Each server is named after its transport. */
+export const MCP_CHECKS: Checks = {
+  async "uses MCP servers over stdio, HTTP and, if it has that, SSE"(session, rig) {
+    const { http, sse, close } = await serveReveal();
+    try {
+      await add(session, rig, "stdio", REVEAL_PROGRAM);
+      await add(session, rig, "http", http);
+      const hasSse = await add(session, rig, "sse", sse).then(
+        () => true,
+        (error: unknown) => (error instanceof GatewayError && error.code === "INVALID_MESSAGE" ? false : Promise.reject(error)),
+      );
+      await assertCalls(session, hasSse ? ["stdio", "http", "sse"] : ["stdio", "http"]);
+    } finally {
+      close();
+    }
+  },
+
+  async "gets a new MCP server during a session, and names one that fails"(session, rig) {
+    await session.run();
+    await add(session, rig, "stdio", REVEAL_PROGRAM);
+    await add(session, rig, "broken", { command: "no-such-program" });
+    const { events } = await assertCalls(session, ["stdio"]);
+    assert.deepEqual(
+      events.flatMap((event) => (event.type === "mcp_server.failed" ? event.name : [])),
+      ["broken"],
+    );
+  },
+};
+
+function add({ id: sessionId }: ScriptedSession, { gateway }: Rig, name: string, body: McpServerConfig): Promise<unknown> {
+  return new RestClient({ url: gateway.url }).sessionMcpServers.write({ sessionId, name, body });
+}
+
+/** Runs a turn that calls the tool of each server, and asserts that the model receives the results. */
+async function assertCalls(session: ScriptedSession, servers: readonly string[]) {
+  const turn = await session.run(servers.map((mcpServer) => ({ mcpServer })));
+  for (const server of servers) assert(wasSent(turn, revealed(server)), `The model did not receive the result over ${server}.`);
+  return turn;
+}

@@ -1,0 +1,95 @@
+import { validateHeaderName, validateHeaderValue } from "node:http";
+import type { McpServer } from "@agentclientprotocol/sdk";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import type { McpServerConfig, McpServer as McpServerView, McpTransport } from "../../../generated/gateway/types.ts";
+
+/* Pure functions on the configuration of an MCP server. */
+
+const SERVER_NAME = new RegExp(SCALARS.McpServerName.pattern);
+const VARIABLE_NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
+
+/** A mistake in the configuration of MCP servers. */
+export interface McpProblem {
+  /** JSON Pointer to the field. */
+  readonly path: string;
+  /** Violated rule, without any value. */
+  readonly message: string;
+}
+
+/** The parts of a configuration that are not secret. */
+export type McpSummary = Omit<McpServerView, "name" | "source">;
+
+/** Returns the transport of a server, which its fields imply unless it is set. */
+export function transportOf({ type, url }: McpServerConfig): McpTransport {
+  return type ?? (url === undefined ? "stdio" : "http");
+}
+
+/** Returns the mistakes in servers by name that their schema allows. */
+export function problemsOfServers(servers: Readonly<Record<string, McpServerConfig>>): McpProblem[] {
+  const { maxLength } = SCALARS.McpServerName;
+  return Object.entries(servers).flatMap(([name, config]) =>
+    SERVER_NAME.test(name) && name.length <= maxLength
+      ? problemsOfServer(config).map(({ path, message }) => ({ path: `/${name}${path}`, message }))
+      : [{ path: "", message: `must have names of up to ${maxLength} letters, digits, _ and -, beginning with a letter or digit` }],
+  );
+}
+
+/** Returns the mistakes in a server that its schema allows. */
+export function problemsOfServer(config: McpServerConfig): McpProblem[] {
+  const { command, args = [], env = {}, url, headers = {} } = config;
+  const transport = transportOf(config);
+  const foreign = transport === "stdio" ? (["url", "headers"] as const) : (["command", "args", "env"] as const);
+  const problems = foreign.flatMap((field) =>
+    problemIf(config[field] !== undefined, field, `is not allowed with the transport ${transport}`),
+  );
+  if (transport === "stdio") {
+    const texts = Object.entries({ command: [command ?? ""], args, env: Object.values(env) });
+    return [
+      ...problems,
+      ...problemIf(command === undefined, "command", "is required for a server without url"),
+      ...problemIf(!Object.keys(env).every((name) => VARIABLE_NAME.test(name)), "env", "must have names of letters, digits and _"),
+      ...texts.flatMap(([field, values]) => problemIf(values.join().includes("\0"), field, "must not contain null characters")),
+    ];
+  }
+  return [
+    ...problems,
+    ...problemIf(!isHttpUrl(url ?? ""), "url", "must be an http or https URL without a user name or password"),
+    ...problemIf(!Object.entries(headers).every(isHeader), "headers", "must have valid names and values of HTTP headers"),
+  ];
+}
+
+function problemIf(isWrong: boolean, field: string, message: string): McpProblem[] {
+  return isWrong ? [{ path: `/${field}`, message }] : [];
+}
+
+function isHttpUrl(text: string): boolean {
+  const url = URL.parse(text);
+  return url !== null && /^https?:$/.test(url.protocol) && url.username === "" && url.password === "";
+}
+
+function isHeader([name, value]: [string, string]): boolean {
+  try {
+    validateHeaderName(name);
+    validateHeaderValue(name, value);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns what clients may see of a valid configuration. Arguments and the path of a URL often contain tokens. */
+export function summaryOf(config: McpServerConfig): McpSummary {
+  const { command = "", env = {}, url, headers = {} } = config;
+  const type = transportOf(config);
+  return url === undefined
+    ? { type, command, secretNames: Object.keys(env) }
+    : { type, origin: new URL(url).origin, secretNames: Object.keys(headers) };
+}
+
+/** Converts a valid configuration to the form of the Agent Client Protocol. */
+export function toAcpServer(name: string, config: McpServerConfig): McpServer {
+  const { command = "", args = [], env = {}, url = "", headers = {} } = config;
+  const listOf = (values: Readonly<Record<string, string>>) => Object.entries(values).map(([key, value]) => ({ name: key, value }));
+  const type = transportOf(config);
+  return type === "stdio" ? { name, command, args, env: listOf(env) } : { type, name, url, headers: listOf(headers) };
+}

@@ -1,0 +1,32 @@
+import type { McpServer } from "@agentclientprotocol/sdk";
+import { safeMessage } from "../../core/security/error-message.ts";
+import { HostNotPermittedError } from "../../core/security/restricted-fetch.ts";
+import { SecretValues } from "../../core/security/secret-values.ts";
+import type { AgentEvent } from "../runtime/agent-runtime.ts";
+import { privatePartsOf } from "./mcp-secrets.ts";
+
+/** The event that reports a server that did not start or connect. */
+export type McpFailure = Extract<AgentEvent, { type: "mcp_server.failed" }>;
+
+/** Explanations by the code of a system error or by HTTP status. */
+const REASONS: Readonly<Record<string, string>> = {
+  ENOENT: "Its program was not found (ENOENT).",
+  EACCES: "Its program is not executable (EACCES).",
+  ECONNREFUSED: "Nothing listens at its address (ECONNREFUSED).",
+  401: "It requires authentication (HTTP 401). Check its headers.",
+  403: "It denies access (HTTP 403). Check its headers.",
+  404: "It has no endpoint at this URL (HTTP 404).",
+};
+
+/** Describes why a server is not usable, without its secrets. Pure. */
+export function mcpFailureOf(server: McpServer, error: unknown): McpFailure {
+  const reason = safeMessage(new SecretValues(privatePartsOf(server)).remove(reasonOf(error)));
+  return { type: "mcp_server.failed", name: server.name, reason };
+}
+
+function reasonOf(error: unknown): string {
+  if (error instanceof HostNotPermittedError) return `${error.message} The operator can permit a private network by WEBHOOK_ALLOW.`;
+  if (!(error instanceof Error)) return String(error);
+  const { code, status } = error as { code?: unknown; status?: unknown };
+  return REASONS[String(status)] ?? REASONS[String(code)] ?? error.message;
+}

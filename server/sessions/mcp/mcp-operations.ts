@@ -1,0 +1,68 @@
+import type * as rest from "../../../generated/gateway/operations.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { Call } from "../../core/request/call.ts";
+import { pageByKey } from "../../core/request/paging.ts";
+import type { SessionCall } from "../session-call.ts";
+import { sessionNotFound } from "../session-not-found.ts";
+import type { McpServers, McpTarget } from "./mcp-servers.ts";
+
+/** `/api/v1/sessions/{sessionId}/mcp-servers` */
+export class SessionMcpServersOperations implements rest.SessionMcpServersOperations<SessionCall> {
+  readonly #servers: McpServers;
+
+  constructor(servers: McpServers) {
+    this.#servers = servers;
+  }
+
+  async list(request: rest.SessionMcpServersListInput, call: SessionCall) {
+    const servers = await this.#servers.list(call.membership.tenantId, targetOf(call));
+    return { status: 200, body: pageByKey(request, servers, ({ name }) => name) } as const;
+  }
+
+  async write({ name, body }: rest.SessionMcpServersWriteInput, call: SessionCall) {
+    const { session } = call;
+    const server = await this.#servers.write(call, targetOf(call), name, body).catch((error: unknown) => {
+      throw session.deletion === null ? error : sessionNotFound(session.record.id);
+    });
+    session.agent.outdate();
+    return { status: 200, body: server } as const;
+  }
+
+  async delete({ name }: rest.SessionMcpServersDeleteInput, call: SessionCall) {
+    await this.#servers.delete(call, targetOf(call), name);
+    call.session.agent.outdate();
+    return { status: 204 } as const;
+  }
+}
+
+/** `/api/v1/agents/{agentType}/mcp-servers` */
+export class AgentMcpServersOperations implements rest.AgentMcpServersOperations<Call> {
+  readonly #servers: McpServers;
+  readonly #catalogue: Pick<AgentCatalogue, "check">;
+
+  constructor(servers: McpServers, catalogue: Pick<AgentCatalogue, "check">) {
+    this.#servers = servers;
+    this.#catalogue = catalogue;
+  }
+
+  async list({ agentType, ...request }: rest.AgentMcpServersListInput, { membership }: Call) {
+    this.#catalogue.check(agentType);
+    const servers = await this.#servers.list(membership.tenantId, { agentType });
+    return { status: 200, body: pageByKey(request, servers, ({ name }) => name) } as const;
+  }
+
+  async write({ agentType, name, body }: rest.AgentMcpServersWriteInput, call: Call) {
+    this.#catalogue.check(agentType);
+    return { status: 200, body: await this.#servers.write(call, { agentType }, name, body) } as const;
+  }
+
+  /** Also removes a server of an agent that is no longer in the catalogue. */
+  async delete({ agentType, name }: rest.AgentMcpServersDeleteInput, call: Call) {
+    await this.#servers.delete(call, { agentType }, name);
+    return { status: 204 } as const;
+  }
+}
+
+function targetOf({ session: { record } }: SessionCall): McpTarget {
+  return { agentType: record.agentType, sessionId: record.id };
+}

@@ -1,0 +1,118 @@
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { McpServerPage, Session } from "../../../generated/gateway/types.ts";
+import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+
+const SECRET = "s3cr3t-of-the-server";
+const PROGRAM = { command: "tickets", args: [`--key=${SECRET}`], env: { TICKETS_TOKEN: SECRET } };
+const REMOTE = { url: `http://127.0.0.1:9/${SECRET}`, headers: { Authorization: `Bearer ${SECRET}` } };
+const OF_AGENT = "agents/scripted/mcp-servers";
+
+async function stage(dataDir?: string) {
+  const agents = new ScriptedAgents();
+  agents.catalogue.add({
+    codex: { runtime: "acp", command: "codex-acp", mcpServers: { shared: PROGRAM } },
+    reader: { runtime: "ensemble", api: "openai", model: "m", tools: ["files", "mcp"] },
+  });
+  const config = { webhookNetworks: ["127.0.0.1"] };
+  const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue, config, ...(dataDir && { dataDir }) });
+  const call = (method: string, path: string, body?: unknown, token = "acme~ada") =>
+    gateway.request(method, `/api/v1/${path}`, { token, body });
+  const create = async (body: object) =>
+    ((await (await call("POST", "sessions", { agentType: "scripted", ...body })).json()) as Session).id;
+  const client = await gateway.connect("acme~ada");
+  /** Runs a turn, and returns the names of the servers that its agent has. */
+  const turn = async (sessionId: string, during: () => Promise<unknown> = async () => undefined) => {
+    await client.join(sessionId);
+    const running = client.runTurn(sessionId, "Go");
+    const started = await agents.next();
+    await during();
+    started.complete();
+    expect(await running).toMatchObject({ type: "turn_complete" });
+    return agents.context?.provisions.mcpServers?.map(({ name }) => name);
+  };
+  return { gateway, agents, client, call, create, turn };
+}
+
+test("servers survive a rewind, a restart and a fork, and their secrets stay encrypted", async () => {
+  const first = await stage();
+  await first.call("PUT", `${OF_AGENT}/docs`, REMOTE);
+  await first.call("PUT", `${OF_AGENT}/tickets`, REMOTE);
+  const sessionId = await first.create({ mcpServers: { tickets: PROGRAM } });
+  await first.turn(sessionId);
+  const turnId = first.client.eventsOf(sessionId).find((event) => event.type === "turn_started")?.turnId;
+  expect((await first.call("POST", `sessions/${sessionId}/rewind`, { turnId })).status).toBe(202);
+  await first.gateway.close();
+  expect(await readFile(join(first.gateway.dataDir, "tenants/acme/registry.db"), "latin1")).not.toContain(SECRET);
+
+  const { agents, call, turn } = await stage(first.gateway.dataDir);
+  const fork = (await (await call("POST", `sessions/${sessionId}/fork`, {})).json()) as Session;
+  expect(await turn(sessionId)).toEqual(["docs", "tickets"]);
+  expect((await call("DELETE", `sessions/${sessionId}`)).status).toBe(204);
+  await turn(fork.id);
+  expect(agents.context?.provisions).toMatchObject({
+    secrets: [SECRET, SECRET],
+    mcpServers: [
+      { name: "docs", type: "http", url: REMOTE.url, headers: [{ name: "Authorization", value: `Bearer ${SECRET}` }] },
+      { name: "tickets", command: "tickets", args: PROGRAM.args, env: [{ name: "TICKETS_TOKEN", value: SECRET }] },
+    ],
+  });
+  expect(((await (await call("GET", `sessions/${fork.id}/mcp-servers`)).json()) as McpServerPage).items).toEqual([
+    { name: "docs", type: "http", source: "agent", origin: "http://127.0.0.1:9", secretNames: ["Authorization"] },
+    { name: "tickets", type: "stdio", source: "session", command: "tickets", secretNames: ["TICKETS_TOKEN"] },
+  ]);
+  for (const path of ["journal", "audit", `sessions/${fork.id}/export`]) {
+    const response = await call("GET", path);
+    expect([response.status, (await response.text()).includes(SECRET)]).toEqual([200, false]);
+  }
+  expect(await (await call("GET", OF_AGENT, undefined, "other~eve")).json()).toMatchObject({ items: [] });
+});
+
+test("a change reaches the next turn, and does not disturb the running one", async () => {
+  const { agents, call, create, turn } = await stage();
+  const sessionId = await create({});
+  const path = `sessions/${sessionId}/mcp-servers/tickets`;
+  expect(await turn(sessionId, () => call("PUT", path, PROGRAM))).toEqual([]);
+  expect(await turn(sessionId)).toEqual(["tickets"]);
+  expect(await turn(sessionId)).toEqual(["tickets"]);
+  expect((await call("DELETE", path)).status).toBe(204);
+  expect([await turn(sessionId), agents.started]).toEqual([[], 3]);
+});
+
+test("a server that is invalid, or that the caller or the agent may not use, is rejected", async () => {
+  const { call, create } = await stage();
+  for (const [agentType, docs, field] of [
+    ["scripted", {}, "command"],
+    ["scripted", { ...PROGRAM, ...REMOTE }, "command"],
+    ["scripted", { ...PROGRAM, env: { "A=B": "" } }, "env"],
+    ["scripted", { ...PROGRAM, args: ["\0"] }, "args"],
+    ["scripted", { url: "file:///docs" }, "url"],
+    ["scripted", { url: "http://127.0.0.2:9" }, "url"],
+    ["scripted", { ...REMOTE, headers: { A: "b\r\nC: d" } }, "headers"],
+    ["echo", PROGRAM, "command"],
+    ["reader", PROGRAM, "command"],
+    ["codex", { ...REMOTE, type: "sse" }, "url"],
+  ] as const) {
+    const created = await call("POST", "sessions", { agentType, mcpServers: { docs } });
+    expect(await created.json()).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: `/body/mcpServers/docs/${field}` }] });
+    const written = await call("PUT", `agents/${agentType}/mcp-servers/docs`, docs);
+    expect(await written.json()).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: `/body/${field}` }] });
+  }
+  expect((await call("POST", "sessions", { agentType: "scripted", mcpServers: { "a b": PROGRAM } })).status).toBe(400);
+  expect(await (await call("GET", "sessions")).json()).toMatchObject({ items: [] });
+  expect((await call("PUT", "agents/reader/mcp-servers/docs", REMOTE)).status).toBe(200);
+  expect((await call("DELETE", "agents/codex/mcp-servers/shared")).status).toBe(404);
+  expect(await (await call("GET", "agents/codex/mcp-servers")).json()).toMatchObject({ items: [{ name: "shared", source: "catalogue" }] });
+
+  const { key } = (await (await call("POST", "api-keys", { name: "Creates", permissions: ["session:create"] })).json()) as { key: string };
+  expect((await call("POST", "sessions", { agentType: "scripted" }, key)).status).toBe(201);
+  expect((await call("POST", "sessions", { agentType: "scripted", mcpServers: { docs: PROGRAM } }, key)).status).toBe(403);
+
+  const mcpServers = Object.fromEntries(Array.from({ length: LIMITS.mcpServers }, (_, index) => [`s${index}`, PROGRAM]));
+  expect((await call("POST", "sessions", { agentType: "scripted", mcpServers: { ...mcpServers, more: PROGRAM } })).status).toBe(400);
+  const full = `sessions/${await create({ mcpServers })}/mcp-servers`;
+  expect([(await call("PUT", `${full}/s0`, REMOTE)).status, (await call("PUT", `${full}/more`, REMOTE)).status]).toEqual([200, 400]);
+});
