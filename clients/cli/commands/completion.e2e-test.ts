@@ -21,7 +21,7 @@ test.each([
   [["c"], ["chat", "concordance", "completion", "config", "credentials", "cluster"]],
   [
     ["sessions", ""],
-    ["list", "show", "export", "archive", "delete"],
+    ["list", "create", "settings", "show", "export", "archive", "delete"],
   ],
   [["sessions", "export", "some-id", "--f"], ["--format"]],
   [
@@ -54,7 +54,7 @@ test.runIf(HAS_SHELL("fish"))("fish offers commands, options and their values", 
       .trim()
       .split("\n")
       .map((choice) => choice.replace(/\t.*/, ""));
-  expect(ask("diminuendo sessions ").toSorted()).toEqual(["archive", "delete", "export", "list", "show"]);
+  expect(ask("diminuendo sessions ").toSorted()).toEqual(["archive", "create", "delete", "export", "list", "settings", "show"]);
   expect(ask("diminuendo sessions export x --format ").toSorted()).toEqual(["jsonl", "markdown"]);
   expect(ask("diminuendo run --ap")).toEqual(["--approve"]);
 });
