@@ -32,6 +32,8 @@ export interface KnownAgent {
     readonly methods: readonly string[];
     /** Environment variables that make it print a link instead of opening a browser. */
     readonly env?: Readonly<Record<string, string>>;
+    /** Contents of files that it needs in its working directory, by path. */
+    readonly files?: Readonly<Record<string, string>>;
     /** Text that it prints when it starts a sign-in by itself, after which it reads a code from its standard input. */
     readonly announcement?: string;
   };
@@ -41,6 +43,10 @@ export interface KnownAgent {
   readonly keyRetryNotification?: object;
   /** Fields of the notification after which its text is an error message, although it ends the turn normally. */
   readonly failureNotification?: object;
+  /** Environment variables that keep it from storing the session of a test. For agents without `session/delete`. */
+  readonly checkEnv?: Readonly<Record<string, string>>;
+  /** Folders of its home with a subfolder of sessions for each workspace, and the file in such a subfolder that holds the workspace's path. */
+  readonly projectFolders?: { readonly parents: readonly string[]; readonly marker: string };
   /** Whether a cancellation kills its running command, so that guidance has to wait for the end of the tool call. */
   readonly holdsGuidance?: boolean;
   /** Part of the errors with which it reports that it has lost its session, and cannot continue until it is restarted. */
@@ -97,14 +103,22 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     skillsFolder: ".opencode/skills",
     // Its only method reports success without signing in.
     signIn: { methods: [] },
+    checkEnv: { OPENCODE_DB: ":memory:" },
     holdsGuidance: true,
     fork: { staysInFolder: true },
   },
   {
     programs: ["gemini", "gemini-cli"],
     skillsFolder: ".gemini/skills",
-    signIn: { methods: ["oauth-personal"], env: { NO_BROWSER: "true" }, announcement: "Please visit the following URL to authorize" },
     mcpEnvironment: { GEMINI_CLI_TRUST_WORKSPACE: "true" },
+    signIn: {
+      methods: ["oauth-personal"],
+      env: { NO_BROWSER: "true", GEMINI_CLI_TRUST_WORKSPACE: "true" },
+      // After its sign-in has expired, it would start another one before `initialize`, and read that request as the code.
+      files: { ".gemini/settings.json": '{ "security": { "auth": { "selectedType": "" } } }' },
+      announcement: "Please visit the following URL to authorize",
+    },
+    projectFolders: { parents: [".gemini/tmp", ".gemini/history"], marker: ".project_root" },
     modeMessagePrefix: "[MODE_UPDATE] ",
     readsMissingFilesAsEmpty: true,
     readsErrorsAsTextUntil: "0.72.0",

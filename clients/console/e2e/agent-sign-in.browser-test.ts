@@ -13,6 +13,7 @@ test("an operator signs an agent in, and the session whose turn has failed conti
   await writeFile(agentsFile, JSON.stringify({ coder: { ...(await signInAgentEntry()), title: "Coder", default: true } }));
   const gateway = await GatewayProcess.start({ AGENTS_FILE: agentsFile });
   const { page } = await openConsole(await useBrowser(), gateway.url);
+  await page.getByRole("option", { name: "Coder" }).waitFor({ state: "attached" });
   const task = page.getByRole("textbox", { name: "Describe a task" });
   await task.fill("Hello");
   await task.press("Enter");

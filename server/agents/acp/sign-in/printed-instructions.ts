@@ -8,6 +8,9 @@ const CODE_PROMPT = /\b(?:paste|enter)\b.{0,40}\bcode\b[^:>]{0,40}[:>]\s*$/i;
 /** Lines of package managers and of Node.js, whose links are unrelated. */
 const UNRELATED = /^(?:npm (?:notice|warn)|\(node:\d+\)|at )/i;
 
+/** Lines that only introduce the link. Clients show it separately, and no browser opens. */
+const INTRODUCTION = /^opening .*browser|^(?!.*\bcode\b).*\b(?:visit|open|navigate)\b.*:$/i;
+
 /** The link and the instructions in the text that a program prints during a sign-in. */
 export class PrintedInstructions {
   #url: string | undefined;
@@ -28,7 +31,8 @@ export class PrintedInstructions {
     const isSignInLink = url !== undefined && (this.#url === undefined || addressOf(url) === addressOf(this.#url));
     if (isSignInLink) this.#url = url;
     const text = isSignInLink ? line.replace(url, "").trim() : line;
-    if (text !== "") this.#lines = [...this.#lines.filter((earlier) => earlier !== text), text].slice(-MAX_LINES);
+    if (text === "" || INTRODUCTION.test(text)) return;
+    this.#lines = [...this.#lines.filter((earlier) => earlier !== text), text].slice(-MAX_LINES);
   }
 
   /** Handles the text after the last line end. A prompt leaves its line open. */

@@ -1,3 +1,5 @@
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { type ClientCapabilities, client, type InitializeResponse, methods, RequestError } from "@agentclientprotocol/sdk";
 import type { AcpAgent, AgentSignInMethod } from "../../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../../packages/async/timeout.ts";
@@ -26,7 +28,12 @@ interface Method extends AgentSignInMethod {
  * @throws AgentError
  */
 export async function signIn(entry: AcpAgent, context: SignInContext): Promise<void> {
-  const env = knownAgentOf(entry)?.signIn?.env ?? {};
+  const { env = {}, files = {} } = knownAgentOf(entry)?.signIn ?? {};
+  for (const [name, content] of Object.entries(files)) {
+    const path = join(context.workspace, name);
+    await mkdir(dirname(path), { recursive: true });
+    await writeFile(path, content);
+  }
   const { terminal } = await runProgram(await SignInProgram.start(entry, env, context), context, async (program) => {
     const exit = program.exited.then((status) => Promise.reject(program.failure(status)));
     return Promise.race([authenticate(entry, program, context), exit]);
