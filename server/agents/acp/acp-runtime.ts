@@ -1,7 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { realpath } from "node:fs/promises";
+import { homedir, tmpdir } from "node:os";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { knownAgentOf } from "../known-agents.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import { probeServers } from "../mcp/probe-servers.ts";
@@ -11,10 +13,14 @@ import { markEnvironment } from "../process/stray-processes.ts";
 import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime } from "../runtime/agent-runtime.ts";
 import type { SignInContext } from "../runtime/sign-in-context.ts";
 import { AcpInstance } from "./acp-instance.ts";
-import { readStoredSession } from "./agent-memory.ts";
+import { copiesOf, readStoredSession } from "./agent-memory.ts";
+import { removeProjectFolders } from "./project-folders.ts";
 import { signIn } from "./sign-in/sign-in.ts";
 import { startProgram } from "./start-program.ts";
 import { sendTestPrompt } from "./test-prompt.ts";
+
+/** Maximum time for which a test waits until the agent's session is deleted, in ms. */
+const CHECK_END_MS = 2_000;
 
 /** Runs agents that speak version 1 of the Agent Client Protocol over standard input and output. */
 export class AcpRuntime implements AgentRuntime {
@@ -38,13 +44,22 @@ export class AcpRuntime implements AgentRuntime {
     }
   }
 
-  /** Sends a short prompt, because agents start without a working key. */
+  /** Sends a short prompt, because agents start without a working key. Then deletes the agent's session. */
   async check(context: AgentContext): Promise<void> {
-    const instance = await this.#start(context, []);
+    let stored: string | null = null;
+    const write = async (text: string) => {
+      stored = text;
+    };
+    const environment = { ...context.provisions.environment, ...knownAgentOf(this.#entry)?.checkEnv };
+    const own = { ...context, provisions: { ...context.provisions, environment }, memory: { read: async () => stored, write } };
+    const instance = await this.#start(own, []);
     try {
       await sendTestPrompt(instance, context.signal);
     } finally {
-      await instance.close();
+      const ended = this.#endCheck(instance, own).catch((error: unknown) =>
+        context.warn("deleting the session of a test failed", { error }),
+      );
+      await waitAtMost(ended, CHECK_END_MS);
     }
   }
 
@@ -55,6 +70,15 @@ export class AcpRuntime implements AgentRuntime {
   async deleteCopies(copies: AgentCopies, context: AgentContext): Promise<void> {
     const instance = await this.#start(context, [], (started) => started.deleteCopies(copies));
     await instance.close();
+  }
+
+  /** Shuts down the agent of a test, and deletes its session. May outlast the test and its workspace. */
+  async #endCheck(instance: AcpInstance, context: AgentContext): Promise<void> {
+    await instance.close();
+    await removeProjectFolders(instance.known?.projectFolders, this.#entry.env?.["HOME"] ?? homedir(), instance.root);
+    const copies = copiesOf(await readStoredSession(context.memory));
+    if (copies.ids.length === 0) return;
+    await this.deleteCopies(copies, { ...context, workspace: tmpdir(), signal: AbortSignal.timeout(LIMITS.agentStartTimeout) });
   }
 
   /** @param use the first requests to the agent. If they fail, it is killed. */

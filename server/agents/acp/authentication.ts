@@ -47,12 +47,6 @@ export class Authentication {
     return this.#blocked.promise;
   }
 
-  /** Additional fields of the requests that open a session. */
-  get sessionFields(): { _meta?: Record<string, unknown> } {
-    const _meta = this.#options.setup.known?.sessionMeta;
-    return _meta === undefined ? {} : { _meta };
-  }
-
   /** Handles a notification of the agent. */
   notified(notification: { method: string; params: unknown }): void {
     const report = accountReportOf(notification);

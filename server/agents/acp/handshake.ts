@@ -67,10 +67,11 @@ export async function openSession(
     authentication.offered = methodIds(initialized);
     const capabilities = isRecord(initialized.agentCapabilities) ? initialized.agentCapabilities : {};
     const promptCapabilities: PromptCapabilities = isRecord(capabilities.promptCapabilities) ? capabilities.promptCapabilities : {};
-    const { fork = {} } = knownAgent() ?? {};
+    const { fork = {}, sessionMeta } = knownAgent() ?? {};
     const canFork = announces(initialized, "fork") && fork.staysInFolder !== true;
     const abilities = { promptCapabilities, canSteer: announcesSteering(initialized), canFork };
-    const opening = { cwd: root, mcpServers: usableServers({ provisions, mcpServers, warn }, initialized), ...authentication.sessionFields };
+    const meta = sessionMeta === undefined ? {} : { _meta: sessionMeta };
+    const opening = { cwd: root, mcpServers: usableServers({ provisions, mcpServers, warn }, initialized), ...meta };
     const stored = await readStoredSession(memory);
     let reason = stored === null ? "The agent was started here for the first time." : "The agent does not support reopening sessions.";
     if (stored?.attempts !== undefined) {

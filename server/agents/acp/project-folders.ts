@@ -8,7 +8,7 @@ import type { KnownAgent } from "../known-agents.ts";
  *
  * @param root absolute path of the workspace, with symbolic links resolved
  */
-export async function removeProjectFolders({ projectFolders }: KnownAgent, home: string, root: string): Promise<void> {
+export async function removeProjectFolders(projectFolders: KnownAgent["projectFolders"], home: string, root: string): Promise<void> {
   if (projectFolders === undefined) return;
   for (const parent of projectFolders.parents) {
     for (const name of await readdir(join(home, parent)).catch(() => [])) {
