@@ -22,8 +22,8 @@ export interface KnownAgent {
    */
   readonly readsErrorsAsTextUntil?: string;
   /**
-   * Environment variable that it sets for its commands, but not for its helper processes or MCP servers. Set for agents that leave
-   * commands running after `session/cancel`.
+   * Environment variable that it sets for its commands, but not for its helper processes or MCP servers. It identifies the commands
+   * that a stop ends, and those that delay the idle exit.
    */
   readonly commandVariable?: string;
   /** Its sign-in by a link or a device code. Without this field, all methods that it offers count as such. */
@@ -119,6 +119,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       announcement: "Please visit the following URL to authorize",
     },
     projectFolders: { parents: [".gemini/tmp", ".gemini/history"], marker: ".project_root" },
+    commandVariable: "GEMINI_CLI_IN_SHELL",
     modeMessagePrefix: "[MODE_UPDATE] ",
     readsMissingFilesAsEmpty: true,
     readsErrorsAsTextUntil: "0.72.0",

@@ -33,7 +33,8 @@ export const INTERRUPTION_CHECKS: Checks = {
   },
 
   async "guidance outlives kill -9"(session, rig) {
-    const turn = await beginHeldCommand(session);
+    // The second command keeps the turn of Claude Code open, which moves the first one to the background.
+    const turn = await beginHeldCommand(session, { run: "sh held.sh" });
     await session.joined.steer("Also use PAPAYA");
     await rig.restart("SIGKILL");
     await session.joined.steer("Also use GUAVA");
