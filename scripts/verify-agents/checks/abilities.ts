@@ -1,9 +1,8 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { readFile, writeFile } from "node:fs/promises";
+import { readFile, readlink, writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { parentOf } from "../../../server/agents/process/process-table.ts";
 import { IDLE_MS, IMPATIENT, type Rig } from "../rig/rig.ts";
 import { type CompletedTurn, type ScriptedSession, wasSent } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
@@ -65,8 +64,8 @@ export const ABILITY_CHECKS: Checks = {
   async "the conversation continues after the agent's inner process is killed"(session) {
     await session.run([{ run: "echo $PPID > parent" }], { text: "Remember MANGO" });
     const inner = Number(await readFile(session.path("parent"), "utf8"));
-    // In a sandbox, a command does not see the agent's processes.
-    if (inner > 2 && (await parentOf(inner)) !== null) process.kill(inner, "SIGKILL");
+    // In a sandbox, a command has other process IDs, which may name any process here.
+    if ((await readlink(`/proc/${inner}/cwd`).catch(() => null)) === session.workspace) process.kill(inner, "SIGKILL");
     // The first turn may be the one that notices it.
     await (await session.begin([])).ended;
     assert(wasSent(await session.run(), "MANGO"), "The conversation is lost.");
