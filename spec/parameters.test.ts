@@ -30,6 +30,8 @@ const VALUES: Record<string, string> = {
   owner: "acme",
   repository: "website",
   number: "412",
+  agentType: "echo",
+  name: "tickets",
 };
 const MODULES = { gateway: parameters, concordance: storeParameters } as unknown as Record<string, Record<string, Validator>>;
 

@@ -68,8 +68,9 @@ export class ScriptedTurn {
       this.#isApart ||= separatesText(this.#view.activeTurn?.items.at(-1));
       if (event.type === "permission_requested") this.#answer(event.requestId, this.#decide(event));
       else if (event.type === "question_requested") this.#answer(event.requestId, { dismissed: true });
-      // A script's log has to explain a delay of minutes, too.
-      if (event.type === "agent.retrying" && !process.stderr.isTTY) process.stderr.write(`${formatEvent(event, before, this.#style)}\n`);
+      // A script's log has to explain a delay of minutes and missing tools, too.
+      const isImportant = event.type === "agent.retrying" || event.type === "mcp_server.failed";
+      if (isImportant && !process.stderr.isTTY) process.stderr.write(`${formatEvent(event, before, this.#style)}\n`);
       else if (event.type !== "turn_started") this.report(formatEvent(event, before, this.#style));
     }
     const end = await turn.ended;
