@@ -1,4 +1,4 @@
-import { appendFile, mkdir, readdir, rm, writeFile } from "node:fs/promises";
+import { appendFile, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { Layout } from "../../../core/storage/layout.ts";
@@ -144,6 +144,31 @@ test("without transcripts, as after an upgrade or an import, the conversation co
   const { id } = (await transfers.sessions()).find(({ id }) => id !== session.sessionId) ?? expect.fail("There is no copy.");
   await session.client.join(id);
   expect(cachedForm((await session.turn("six", id)).messages)).toMatch(/one.*list_files.*five.*six/);
+});
+
+test("a damaged transcript, of the last turn or an earlier one, loses nothing that the log has", async () => {
+  const session = await modelSession("anthropic");
+  session.answers.push(look("a"), [{ text: "Empty." }]);
+  const first = await session.client.runTurn(session.sessionId, "one");
+  session.answers.push(look("b"), [{ text: "Still empty." }]);
+  const second = await session.client.runTurn(session.sessionId, "two");
+  const damages: ((text: string) => string)[] = [
+    () => "",
+    (text) => "\0".repeat(text.length),
+    (text) => text.slice(0, text.indexOf('"results"')),
+    (text) => text.replace('"role":"assistant"', '"role":"assistent"'),
+    (text) => text.replace('"output":', '"outpvt":'),
+  ];
+  for (const { turnId = "" } of [first, second]) {
+    for (const damage of damages) {
+      const copy = await fork(session);
+      const file = layoutOf(session).transcript(copy, turnId);
+      await writeFile(file, damage(await readFile(file, "utf8")));
+      const { messages } = await session.turn("three", copy);
+      expect(cachedForm(messages), String(damage)).toMatch(/one.*list_files.*Empty\..*two.*list_files.*Still empty\..*three/);
+      expect(messages, String(damage)).toHaveLength(9);
+    }
+  }
 });
 
 test("the AGENTS.md of a folder arrives once, with the first result from there", async () => {

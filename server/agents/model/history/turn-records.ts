@@ -1,11 +1,23 @@
 import type { ModelMessage } from "ai";
 import { z } from "zod";
-import { isRecord } from "../../../core/util/is-record.ts";
 import { parsedJson } from "../../../core/util/parsed-json.ts";
 import type { Transcript } from "../transcript.ts";
 
-/** Not parsed further, because that could drop or reorder fields. */
-const messages = z.array(z.custom<ModelMessage>((value) => isRecord(value) && "role" in value && "content" in value));
+const call = { toolCallId: z.string(), toolName: z.string() };
+const Part = z.discriminatedUnion("type", [
+  z.object({ type: z.literal(["text", "reasoning"]), text: z.string() }),
+  z.object({ type: z.literal("tool-call"), ...call }),
+  z.object({ type: z.literal("tool-result"), ...call, output: z.object({ type: z.string() }) }),
+  z.object({ type: z.literal(["file", "reasoning-file"]), mediaType: z.string() }),
+  z.object({ type: z.literal(["image", "custom"]) }),
+]);
+const Message = z.union([
+  z.object({ role: z.literal(["user", "assistant"]), content: z.string() }),
+  z.object({ role: z.literal(["user", "assistant", "tool"]), content: z.array(Part) }),
+]);
+
+/** Checked, since a malformed message would fail every later turn. Kept as they are, because parsing drops and reorders fields. */
+const messages = z.array(z.custom<ModelMessage>((value) => Message.safeParse(value).success));
 /** Messages that begin turns: their index in `messages`, and the `seq` of their event. */
 const prompts = z.array(z.tuple([z.int(), z.int()]));
 
