@@ -200,3 +200,9 @@ test("a session that cannot be followed any more ends the conversation as a fail
   expect(await conversation.over).toBe(false);
   expect(printed()).toContain("Lost the session: rejected with FORBIDDEN (FORBIDDEN)");
 });
+
+test("joining a turn that waits for its model shows the wait", async () => {
+  const retry = { reason: "overloaded", retryAt: Date.now() + 60_000 } as const;
+  const { printed } = await converse({ activeTurn: { turnId: TURN_ID, startedAt: 1, text: "Once", retry } });
+  expect(printed()).toMatch(/Once\nThe model is overloaded\. Retrying in \d.*\.\n/);
+});

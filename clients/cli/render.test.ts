@@ -27,6 +27,14 @@ const usage = { inputTokens: 1, outputTokens: 2 };
 test.each<[string, Fields[], string]>([
   ["a turn of someone else with its text and its name", [{ type: "turn_started", text: "hello", userId: "ann" }], "> hello  ann\n"],
   [
+    "a wait for the model on a line of its own",
+    [
+      { type: "text_delta", text: "Once" },
+      { type: "agent.retrying", reason: "rate_limited", retryAt: 30_001, message: "Slow\ndown." },
+    ],
+    "Once\nThe model's rate limit is reached. Retrying in 30 s. Reason: Slow down.\n",
+  ],
+  [
     "text as it comes",
     [
       { type: "text_delta", text: "Hel" },

@@ -165,6 +165,29 @@ test("a turn waits beyond the silence limit, and its next request has the guidan
   expect(events).toContainEqual(expect.objectContaining({ type: "tool_error", message: expect.stringContaining("was not run") }));
 });
 
+test("a summary waits out an overload, and is made in a later turn if the wait is too long or stopped", async () => {
+  const failures: Reply[] = [
+    { status: 529, headers: { "retry-after": "3600" } },
+    { status: 529, headers: { "retry-after": "300" } },
+    { steps: [{ text: "Half" }, { error: "Busy", type: "overloaded_error" }] },
+  ];
+  const endpoint = await startEndpoint("anthropic", ({ body }) =>
+    JSON.stringify(body).includes("<conversation>") ? (failures.shift() ?? { steps: [{ text: "Gist." }] }) : { steps: [{ text: "OK" }] },
+  );
+  const { client, sessionId } = await stage(endpoint.url, { api: "anthropic", contextTokens: 2_000, tools: [] });
+  await client.runTurn(sessionId, "word ".repeat(1_200));
+  expect(await client.runTurn(sessionId, "Fails")).toMatchObject({ type: "turn_error", message: expect.stringContaining("in 60 min") });
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "Stops" }, "ack");
+  await client.next("agent.retrying");
+  await client.request({ type: "stop_turn", sessionId }, "ack");
+  expect(await client.turnEnd(turnId)).toMatchObject({ type: "turn_stopped" });
+  expect(await client.runTurn(sessionId, "Works")).toMatchObject({ type: "turn_complete", finalText: "OK" });
+  expect(client.eventsOf(sessionId).filter(({ type }) => type === "agent.retrying")).toHaveLength(2);
+  const sent = JSON.stringify(endpoint.requests.at(-1)?.body.messages);
+  expect(sent).toMatch(/Gist\..*Works/);
+  expect(sent).not.toMatch(/Half|word|left out/);
+});
+
 test("overload does not open the circuit breaker, and a wait that cannot help fails the turn at once", async () => {
   let reply: Reply = { status: 503, headers: { "retry-after": "3600" }, body: '{"error":{"message":"Maintenance."}}' };
   const endpoint = await startEndpoint("openai", () => reply);
