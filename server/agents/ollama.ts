@@ -1,27 +1,23 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { EnsembleAgent } from "../../generated/gateway/types.ts";
-import { isRecord } from "../core/util/is-record.ts";
 import { assistant } from "./default-assistant.ts";
+import { OllamaApi } from "./model/ollama-api.ts";
 
-/** Time in which Ollama must answer, in ms. */
-const ANSWER_MS = 1_000;
 /** Time between two attempts, in ms. */
 const RETRY_MS = 5_000;
 const MAX_MODELS = 100;
 
-/** Waits until an Ollama server answers that has a model, and returns an agent for its models, the newest first. */
+/** Waits until an Ollama server answers that has a language model, and returns an agent for its language models, the newest first. */
 export async function findOllama(url: string): Promise<EnsembleAgent> {
   for (;;) {
-    const [model, ...others] = await modelNames(url).catch(() => []);
+    const [model, ...others] = await languageModels(new OllamaApi(url)).catch(() => []);
     if (model !== undefined) return assistant({ api: "ollama", url, model, models: others.map((name) => ({ model: name })) });
     await delay(RETRY_MS, undefined, { ref: false });
   }
 }
 
-async function modelNames(url: string): Promise<string[]> {
-  const response = await fetch(`${url}/api/tags`, { redirect: "error", signal: AbortSignal.timeout(ANSWER_MS) });
-  const body: unknown = await response.json();
-  const models = isRecord(body) && Array.isArray(body["models"]) ? body["models"].filter(isRecord) : [];
-  // Ollama lists the newest model first.
-  return models.flatMap(({ name }) => (typeof name === "string" && name !== "" ? [name] : [])).slice(0, MAX_MODELS);
+async function languageModels(ollama: OllamaApi): Promise<string[]> {
+  const names = (await ollama.modelNames()).slice(0, MAX_MODELS);
+  const canAnswer = await Promise.all(names.map((name) => ollama.canAnswer(name).catch(() => true)));
+  return names.filter((_, index) => canAnswer[index]);
 }

@@ -183,8 +183,8 @@ alias ModelFields = {
   deployment?: string;
 
   /**
-   * Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else
-   * to `modelContext`.
+   * Maximum number of tokens that the model can process in one request. For `llama.cpp` and `ollama`, the context size of the server is
+   * the default and the maximum. Otherwise defaults to `modelContext`.
    */
   @minValue(2000)
   @maxValue(100000000)

@@ -1,5 +1,5 @@
 import type { ModelMessage } from "ai";
-import type { AgentContext } from "../runtime/agent-runtime.ts";
+import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 import type { AgentState } from "./agent-state.ts";
 import { conversationText, shortenResults, splitConversation, unitsOf } from "./compaction.ts";
 import { ModelError } from "./model-client.ts";
@@ -22,6 +22,8 @@ const NO_SUMMARY = "The start of the conversation was left out, because it was t
 export interface ContextWindowOptions {
   /** Number of tokens that the model can read. */
   readonly contextTokens: number;
+  /** Whether the endpoint cuts a request that exceeds the context, instead of rejecting it. */
+  readonly cutsRequests?: boolean;
   /** Length of the instructions and the descriptions of the tools, in UTF-16 units. */
   readonly fixedUnits: number;
   readonly state: AgentState;
@@ -59,6 +61,7 @@ export class ContextWindow {
    * the conversation by a summary.
    *
    * @param isTooLong whether the endpoint has rejected these messages
+   * @throws AgentError if they still do not fit, and the endpoint would cut them
    */
   async fit(messages: readonly ModelMessage[], signal: AbortSignal, isTooLong = false): Promise<readonly ModelMessage[]> {
     const units = unitsOf(messages);
@@ -70,9 +73,20 @@ export class ContextWindow {
     const goal = Math.max(0, units - (tokens - actual * COMPACTED) / TOKENS_PER_UNIT);
     const shortened = shortenResults(messages, goal);
     const fitting = unitsOf(shortened) <= goal ? shortened : await this.#summarize(shortened, actual, signal);
+    this.#rejectIfCut(fitting);
     if (fitting.every((message, index) => message === messages[index])) return messages;
     this.#options.compacted({ messages: fitting, turns: this.#turns });
     return fitting;
+  }
+
+  #rejectIfCut(messages: readonly ModelMessage[]): void {
+    const { contextTokens, cutsRequests } = this.#options;
+    const tokens = Math.round(this.#tokensOf(unitsOf(messages)));
+    if (!cutsRequests || tokens <= contextTokens) return;
+    const message =
+      `The request has about ${tokens} tokens, but the model's context has ${contextTokens}. ` +
+      "Shorten the prompt, or raise the context size of the server.";
+    throw new AgentError({ code: "AGENT_FAILED", message }, { isSafe: true });
   }
 
   async #summarize(messages: readonly ModelMessage[], contextTokens: number, signal: AbortSignal): Promise<readonly ModelMessage[]> {

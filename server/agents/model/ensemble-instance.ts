@@ -15,6 +15,7 @@ import { recordFields } from "./history/turn-records.ts";
 import { instructionsFor } from "./instructions.ts";
 import type { ModelClient } from "./model-client.ts";
 import type { ModelSelection, SelectedModel } from "./model-selection.ts";
+import { PROVIDERS } from "./providers.ts";
 import { RejectedContent } from "./rejected-content.ts";
 import { repositoryInstructions } from "./repository-instructions.ts";
 import { promptMessage } from "./session-messages.ts";
@@ -124,14 +125,11 @@ export class EnsembleInstance implements AgentInstance {
     this.#exit(null);
   }
 
-  async #run(
-    turn: TurnLoop,
-    input: TurnInput,
-    output: TurnOutput,
-    { endpoint, contextTokens }: SelectedModel,
-    recorder: TurnRecorder,
-  ): Promise<TurnOutcome> {
-    const { context, root, state } = this.#options;
+  async #run(turn: TurnLoop, input: TurnInput, output: TurnOutput, selected: SelectedModel, recorder: TurnRecorder): Promise<TurnOutcome> {
+    const { context, root, state, selection } = this.#options;
+    const { endpoint } = selected;
+    const contextTokens = await Promise.race([selection.contextOf(selected), turn.cancelled]);
+    if (contextTokens === null) return { kind: "cancelled" };
     const { conversation, start } = await this.#history.begin(await promptMessage(input, root, output), contextTokens);
     recorder.add(start);
     this.#repositoryInstructions = (await Promise.race([this.#readRepositoryInstructions(turn, contextTokens), turn.cancelled])) ?? "";
@@ -141,6 +139,7 @@ export class EnsembleInstance implements AgentInstance {
     for (const failure of this.#mcpFailures.splice(0)) output.emit(failure);
     const window = new ContextWindow(conversation, {
       contextTokens,
+      cutsRequests: PROVIDERS[endpoint.api].cutsRequests === true,
       fixedUnits: this.#instructions().length + JSON.stringify(tools).length,
       state,
       ask: (question) => turn.answer(question),

@@ -55,6 +55,6 @@ export class EnsembleRuntime implements AgentRuntime {
     const entry = this.#entry;
     const credentials = new Map(Object.entries(headerCredentials));
     const endpoint = endpointOf(entry, (name) => (name === entry.apiKey ? apiKey : credentials.get(name)));
-    return ModelSelection.create({ choices: modelsOf(entry), endpoint, traitsOf: (model) => this.#models.traits(model) });
+    return ModelSelection.create({ choices: modelsOf(entry), endpoint, traitsOf: (model, mayLoad) => this.#models.traits(model, mayLoad) });
   }
 }

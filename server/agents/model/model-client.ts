@@ -84,11 +84,12 @@ export class ModelClient {
   /**
    * Returns what the provider knows about a model. The thread finds it out, because that loads the provider's package.
    *
+   * @param mayLoad whether the server may load the model to find out
    * @throws ModelError if the thread exits
    */
-  async traits(endpoint: ModelEndpoint): Promise<ModelTraits> {
+  async traits(endpoint: ModelEndpoint, mayLoad = false): Promise<ModelTraits> {
     if (PROVIDERS[endpoint.api].traits === undefined) return { efforts: null, contextTokens: null };
-    const send = (id: number) => this.#post({ type: "traits", id, endpoint });
+    const send = (id: number) => this.#post({ type: "traits", id, endpoint, mayLoad });
     const end = await this.#pending.call<ModelEnd<ModelTraits>>({ reader: NO_READER, units: 0 }, send);
     if ("failure" in end) throw new ModelError(end.failure);
     return end.answer;

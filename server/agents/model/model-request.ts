@@ -89,7 +89,7 @@ export interface ModelFailure extends TurnFailure {
 /** Message to the thread that sends requests. */
 export type ToModelThread =
   | { readonly type: "request"; readonly id: number; readonly request: ModelRequest }
-  | { readonly type: "traits"; readonly id: number; readonly endpoint: ModelEndpoint }
+  | { readonly type: "traits"; readonly id: number; readonly endpoint: ModelEndpoint; readonly mayLoad: boolean }
   | { readonly type: "cancel"; readonly id: number }
   /** Parts of this many characters were processed. */
   | { readonly type: "taken"; readonly id: number; readonly units: number };

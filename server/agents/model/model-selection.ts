@@ -34,7 +34,7 @@ export interface ModelSelectionOptions {
   readonly choices: readonly [ModelChoice, ...ModelChoice[]];
   /** Endpoint of any of the models. */
   readonly endpoint: ModelEndpoint;
-  readonly traitsOf: (endpoint: ModelEndpoint) => Promise<ModelTraits>;
+  readonly traitsOf: (endpoint: ModelEndpoint, mayLoad: boolean) => Promise<ModelTraits>;
 }
 
 /** A model of the entry, with what its provider knows about it. */
@@ -67,6 +67,14 @@ export class ModelSelection {
   get current(): SelectedModel {
     const { endpoint, contextTokens, outputTokens } = this.#model;
     return { endpoint: { ...endpoint, reasoningEffort: this.#effort ?? endpoint.reasoningEffort }, contextTokens, outputTokens };
+  }
+
+  /** Returns the context size of a model for a turn. A server that cuts requests is asked each time, because no error reports a change. */
+  async contextOf({ endpoint, contextTokens }: SelectedModel): Promise<number> {
+    if (!PROVIDERS[endpoint.api].cutsRequests) return contextTokens;
+    const { choices, traitsOf } = this.#options;
+    const choice = choices.find(({ model }) => model === endpoint.model);
+    return smallestContext(choice?.contextTokens, await traitsOf(endpoint, true)) ?? contextTokens;
   }
 
   /** Smallest known context of the models, in tokens. */
@@ -113,12 +121,17 @@ export class ModelSelection {
 async function describe(choice: ModelChoice, options: ModelSelectionOptions): Promise<DescribedModel> {
   const { model, deployment, reasoningEffort, contextTokens, outputTokens = null } = choice;
   const endpoint = { ...options.endpoint, model, deployment, reasoningEffort };
-  const traits = await options.traitsOf(endpoint);
+  const traits = await options.traitsOf(endpoint, false);
   // An unknown model may ignore an effort, so it counts as a reasoning model only if the entry gives it one.
   const efforts = traits.efforts ?? (reasoningEffort === undefined ? [] : PROVIDERS[endpoint.api].efforts);
   if (reasoningEffort !== undefined && !efforts.includes(reasoningEffort)) {
     const message = `The model ${model} does not support the \`reasoningEffort\` ${reasoningEffort} of its entry. ${effortAdvice(efforts)}`;
     throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
   }
-  return { endpoint, efforts, outputTokens, contextTokens: contextTokens ?? traits.contextTokens ?? LIMITS.modelContext };
+  return { endpoint, efforts, outputTokens, contextTokens: smallestContext(contextTokens, traits) ?? LIMITS.modelContext };
+}
+
+/** An entry can use less of the context that a server reports, but not more. */
+function smallestContext(configured: number | undefined, { contextTokens: reported }: ModelTraits): number | undefined {
+  return reported === null ? configured : Math.min(reported, configured ?? reported);
 }

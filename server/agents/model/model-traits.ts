@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { withHeaders } from "./language-model.ts";
 import type { ModelEndpoint, ModelTraits } from "./model-request.ts";
+import { OllamaApi } from "./ollama-api.ts";
 import { PROVIDERS, type Provider } from "./providers.ts";
 
 /** Time in which a server must describe its model, in ms. */
@@ -15,10 +16,10 @@ const LlamaProps = z.object({
 interface Facts {
   /** Absent if they are not known. */
   readonly efforts?: readonly string[] | undefined;
-  readonly contextTokens?: number;
+  readonly contextTokens?: number | undefined;
 }
 
-const SOURCES: Readonly<Record<NonNullable<Provider["traits"]>, (endpoint: ModelEndpoint) => Promise<Facts>>> = {
+const SOURCES: Readonly<Record<NonNullable<Provider["traits"]>, (endpoint: ModelEndpoint, mayLoad: boolean) => Promise<Facts>>> = {
   async openai({ model }) {
     const { openaiModelCapabilities } = await import("@ai-sdk/openai");
     return factsOf(openaiModelCapabilities(model)?.endpoints.responses?.capabilities.reasoning);
@@ -36,9 +37,7 @@ const SOURCES: Readonly<Record<NonNullable<Provider["traits"]>, (endpoint: Model
     return factsOf(googleModelCapabilities(model)?.endpoints.generateContent?.capabilities.reasoning);
   },
   async "llama.cpp"(endpoint) {
-    const { url, model, key } = endpoint;
-    const response = await withHeaders(endpoint, fetch)(`${url.replace(/\/v1$/, "")}/props?${new URLSearchParams({ model })}`, {
-      headers: { authorization: `Bearer ${key}` },
+    const response = await authorizedFetch(endpoint)(`${rootOf(endpoint)}/props?${new URLSearchParams({ model: endpoint.model })}`, {
       redirect: "error",
       signal: AbortSignal.timeout(TIMEOUT_MS),
     });
@@ -46,16 +45,37 @@ const SOURCES: Readonly<Record<NonNullable<Provider["traits"]>, (endpoint: Model
     // The server can turn reasoning off by itself. Other efforts are up to the model's template.
     return { contextTokens: settings.n_ctx, efforts: template?.supports_reasoning_effort ? PROVIDERS["llama.cpp"].efforts : ["none"] };
   },
+  async ollama(endpoint, mayLoad) {
+    return { contextTokens: await new OllamaApi(rootOf(endpoint), authorizedFetch(endpoint)).contextTokens(endpoint.model, mayLoad) };
+  },
 };
+
+/** Returns the address under which a local server has its own API. */
+function rootOf({ url }: ModelEndpoint): string {
+  return url.replace(/\/v1$/, "");
+}
+
+function authorizedFetch(endpoint: ModelEndpoint): typeof fetch {
+  const send = withHeaders(endpoint, fetch);
+  return (input, init) => {
+    const headers = new Headers(init?.headers);
+    headers.set("authorization", `Bearer ${endpoint.key}`);
+    return send(input, { ...init, headers });
+  };
+}
 
 function factsOf(reasoning: { readonly support: unknown; readonly efforts?: readonly string[] | undefined } | undefined): Facts {
   return { efforts: reasoning?.support === false ? [] : reasoning?.efforts };
 }
 
-/** Returns what the provider's package or server knows about a model. Never rejects: a request reports a server that is down. */
-export async function modelTraits(endpoint: ModelEndpoint): Promise<ModelTraits> {
+/**
+ * Returns what the provider's package or server knows about a model. Never rejects: a request reports a server that is down.
+ *
+ * @param mayLoad whether the server may load the model to find out
+ */
+export async function modelTraits(endpoint: ModelEndpoint, mayLoad: boolean): Promise<ModelTraits> {
   const provider = PROVIDERS[endpoint.api];
-  const facts: Facts = provider.traits === undefined ? {} : await SOURCES[provider.traits](endpoint).catch(() => ({}));
+  const facts: Facts = provider.traits === undefined ? {} : await SOURCES[provider.traits](endpoint, mayLoad).catch(() => ({}));
   const { efforts, contextTokens = null } = facts;
   return { efforts: efforts === undefined ? null : provider.efforts.filter((effort) => efforts.includes(effort)), contextTokens };
 }

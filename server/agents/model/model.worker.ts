@@ -24,7 +24,9 @@ port.on("message", (message: ToModelThread) => {
       void run(message.id, message.request);
       break;
     case "traits":
-      void modelTraits(message.endpoint).then((answer) => outbox.open(message.id, new AbortController().signal).end({ answer }));
+      void modelTraits(message.endpoint, message.mayLoad).then((answer) =>
+        outbox.open(message.id, new AbortController().signal).end({ answer }),
+      );
       break;
     case "cancel":
       running.get(message.id)?.abort();

@@ -17,7 +17,9 @@ export interface Provider {
   /** Reasoning efforts that the protocol can express, lowest first. A model may accept fewer. */
   readonly efforts: readonly ReasoningEffort[];
   /** Source of the facts about a model. See `modelTraits`. Absent if there is none. */
-  readonly traits?: "openai" | "anthropic" | "gemini" | "llama.cpp";
+  readonly traits?: "openai" | "anthropic" | "gemini" | "llama.cpp" | "ollama";
+  /** Whether the server cuts a request that exceeds the context, instead of rejecting it. */
+  readonly cutsRequests?: true;
   /** Default limit of an answer, in tokens, if the provider requires one. */
   readonly outputTokens?: number;
   /** Whether requests name a deployment instead of a model. */
@@ -55,6 +57,8 @@ export const PROVIDERS: Readonly<Record<ProviderName, Provider>> = {
     path: "/v1",
     keyHeader: "authorization",
     efforts: ["none", "low", "medium", "high"],
+    traits: "ollama",
+    cutsRequests: true,
   },
   "llama.cpp": {
     client: "chat",

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import { createServer, type IncomingMessage, type RequestListener, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { EnsembleAgent } from "../../../../generated/gateway/types.ts";
 import { anthropicViolation, chatViolation, type MessagesBody, signatureOf } from "./message-rules.ts";
@@ -55,18 +55,16 @@ export interface ModelEndpointServer {
  * Starts an endpoint on a free port of this machine. It rejects requests that break the published rules of its provider.
  *
  * @param reply returns the answer to a request; `index` counts from 0
+ * @param ownApi answers requests below `/api/`, where Ollama has its own API
  */
 export async function startModelEndpoint(
   api: Api,
   reply: (request: ReceivedRequest, index: number) => Reply | Promise<Reply>,
+  ownApi?: RequestListener,
 ): Promise<ModelEndpointServer> {
   const requests: ReceivedRequest[] = [];
   const server = createServer(async (request, response) => {
-    // The list of models of an Ollama server.
-    if (request.method === "GET") {
-      response.end(JSON.stringify({ models: [{ name: "qwen3" }] }));
-      return;
-    }
+    if (ownApi !== undefined && request.url?.startsWith("/api/")) return ownApi(request, response);
     const chunks: Buffer[] = [];
     for await (const chunk of request) chunks.push(chunk as Buffer);
     const closed = new Promise<void>((resolve) => response.on("close", () => response.writableFinished || resolve()));
