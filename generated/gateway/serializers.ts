@@ -1521,6 +1521,7 @@ export function serializeLedgerEntry(value: LedgerEntry): string {
 export function serializeUsageItem(value: UsageItem): string {
   let json = "{\"key\":" + JSON.stringify(value.key) + ",\"turns\":" + jsonNumber(value.turns) + ",\"inputTokens\":" + jsonNumber(value.inputTokens) + ",\"cachedInputTokens\":" + jsonNumber(value.cachedInputTokens) + ",\"outputTokens\":" + jsonNumber(value.outputTokens) + ",\"credits\":" + JSON.stringify(value.credits);
   if (value.name !== undefined) json += ",\"name\":" + JSON.stringify(value.name);
+  if (value.cacheWriteTokens !== undefined) json += ",\"cacheWriteTokens\":" + jsonNumber(value.cacheWriteTokens);
   if (value.unchargedCredits !== undefined) json += ",\"unchargedCredits\":" + JSON.stringify(value.unchargedCredits);
   return json + "}";
 }

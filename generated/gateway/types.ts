@@ -1768,8 +1768,8 @@ export interface EnsembleAgent {
   /** Name of the model's deployment, for `azure` only. Defaults to the name of the model. */
   deployment?: string;
   /**
-   * Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else
-   * to `modelContext`.
+   * Maximum number of tokens that the model can process in one request. For `llama.cpp` and `ollama`, the context size of the server is
+   * the default and the maximum. Otherwise defaults to `modelContext`.
    */
   contextTokens?: number;
   /**
@@ -3818,8 +3818,8 @@ export interface ModelChoice {
   /** Name of the model's deployment, for `azure` only. Defaults to the name of the model. */
   deployment?: string;
   /**
-   * Maximum number of tokens that the model can process in one request. Defaults to the context size of the server for `llama.cpp`, else
-   * to `modelContext`.
+   * Maximum number of tokens that the model can process in one request. For `llama.cpp` and `ollama`, the context size of the server is
+   * the default and the maximum. Otherwise defaults to `modelContext`.
    */
   contextTokens?: number;
   /**
@@ -6753,6 +6753,8 @@ export interface UsageItem {
   inputTokens: Count;
   /** Number of the input tokens that were read from a cache. */
   cachedInputTokens: Count;
+  /** Number of the input tokens that were written to a cache. Absent if it is 0. */
+  cacheWriteTokens?: Count;
   /** Output tokens. */
   outputTokens: Count;
   /** Credits that the turns were charged. */

@@ -20,7 +20,7 @@ class TwoModels extends AgentCatalogue {
       prompt: async (_input, output) => {
         const models = [
           { model: "large-2", ...TOKENS, cachedInputTokens: 500 },
-          { model: "small", ...TOKENS },
+          { model: "small", ...TOKENS, cacheWriteTokens: 300 },
         ];
         output.emit({ type: "usage.updated", inputTokens: 2000, outputTokens: 200, models });
         return { kind: "complete", stopReason: "end_turn" };
@@ -60,7 +60,7 @@ test("usage is counted by day, session, user, project, agent and model, and stay
   };
   expect(await client.runTurn(sessionId, "go")).toMatchObject({ type: "turn_complete", usage });
   const items = async (by: string) => (await call(gateway, "GET", `usage?by=${by}`)).body["items"];
-  const all = { turns: 1, inputTokens: 2000, cachedInputTokens: 500, outputTokens: 200, credits: "7.5" };
+  const all = { turns: 1, inputTokens: 2000, cachedInputTokens: 500, cacheWriteTokens: 300, outputTokens: 200, credits: "7.5" };
   expect(await items("day")).toEqual([{ key: new Date().toISOString().slice(0, 10), ...all }]);
   expect(await items("session")).toEqual([{ key: sessionId, name: "Work", ...all }]);
   expect(await items("user")).toEqual([{ key: "ada", name: "ada@example.com", ...all }]);
@@ -68,7 +68,7 @@ test("usage is counted by day, session, user, project, agent and model, and stay
   expect(await items("agent")).toEqual([{ key: "priced", ...all }]);
   expect(await items("model")).toEqual([
     { key: "large-2", turns: 1, ...TOKENS, cachedInputTokens: 500, credits: "6.5" },
-    { key: "small", turns: 1, ...TOKENS, cachedInputTokens: 0, credits: "1" },
+    { key: "small", turns: 1, ...TOKENS, cachedInputTokens: 0, cacheWriteTokens: 300, credits: "1" },
   ]);
   expect((await call(gateway, "GET", "usage?by=day&to=2001-01-01")).body).toEqual({ items: [], nextCursor: null });
   const first = await call(gateway, "GET", "usage?by=model&limit=1");

@@ -18,6 +18,7 @@ interface Row {
   turns: number;
   input_tokens: number;
   cached_tokens: number;
+  cache_write_tokens: number;
   output_tokens: number;
   credits: number;
   uncharged_credits: number;
@@ -51,8 +52,8 @@ export async function readUsage(
   // Names are looked up for the rows of the page only.
   const sql = `SELECT *, ${name} AS name FROM (
     SELECT ${column} AS key, sum(${by === "model" ? "model_turns" : "turns"}) AS turns, sum(input_tokens) AS input_tokens,
-      sum(cached_tokens) AS cached_tokens, sum(output_tokens) AS output_tokens, sum(credits) AS credits,
-      sum(uncharged_credits) AS uncharged_credits
+      sum(cached_tokens) AS cached_tokens, sum(cache_write_tokens) AS cache_write_tokens, sum(output_tokens) AS output_tokens,
+      sum(credits) AS credits, sum(uncharged_credits) AS uncharged_credits
     FROM usage WHERE ${where} GROUP BY ${column}
     ORDER BY ${by === "day" ? "key" : "sum(credits + uncharged_credits) DESC, sum(input_tokens + output_tokens) DESC, key"} LIMIT ? OFFSET ?)`;
   const params = [...used.map(({ value }) => value), limit, offset];
@@ -63,6 +64,7 @@ export async function readUsage(
     turns: row.turns,
     inputTokens: row.input_tokens,
     cachedInputTokens: row.cached_tokens,
+    ...(row.cache_write_tokens === 0 ? {} : { cacheWriteTokens: row.cache_write_tokens }),
     outputTokens: row.output_tokens,
     credits: fromMicros(row.credits),
     ...(row.uncharged_credits === 0 ? {} : { unchargedCredits: fromMicros(row.uncharged_credits) }),

@@ -142,6 +142,9 @@ model UsageItem {
   /** Number of the input tokens that were read from a cache. */
   cachedInputTokens: Count;
 
+  /** Number of the input tokens that were written to a cache. Absent if it is 0. */
+  cacheWriteTokens?: Count;
+
   /** Output tokens. */
   outputTokens: Count;
 

@@ -33,13 +33,15 @@ export const COMMANDS = [
       const query = { by, limit: 200, ...(from === undefined ? {} : { from }), ...(to === undefined ? {} : { to }) };
       const found = await collect(rest.billing.usage(query));
       const hasUncharged = found.some(({ unchargedCredits }) => unchargedCredits !== undefined);
-      const headings = [by.toUpperCase(), "TURNS", "TOKENS IN", "CACHED", "TOKENS OUT", "CREDITS", ...(hasUncharged ? ["UNCHARGED"] : [])];
+      const hasWrites = found.some(({ cacheWriteTokens }) => cacheWriteTokens !== undefined);
+      const tokens = ["TOKENS IN", "CACHED", ...(hasWrites ? ["CACHE WRITES"] : []), "TOKENS OUT"];
+      const headings = [by.toUpperCase(), "TURNS", ...tokens, "CREDITS", ...(hasUncharged ? ["UNCHARGED"] : [])];
       return listing(
         found,
         headings,
-        ({ key, name, turns, inputTokens, cachedInputTokens, outputTokens, credits, unchargedCredits = "0" }) => [
+        ({ key, name, turns, inputTokens, cachedInputTokens, cacheWriteTokens = 0, outputTokens, credits, unchargedCredits = "0" }) => [
           oneLine(name ?? key, NAME_LENGTH) || "-",
-          ...[turns, inputTokens, cachedInputTokens, outputTokens].map(String),
+          ...[turns, inputTokens, cachedInputTokens, ...(hasWrites ? [cacheWriteTokens] : []), outputTokens].map(String),
           credits,
           ...(hasUncharged ? [unchargedCredits] : []),
         ],

@@ -76,6 +76,9 @@ export const PLATFORM_MIGRATIONS: readonly string[] = [
   TENANT_TABLES,
 ];
 
+/** Part of version 16 of the registry. */
+const CACHE_WRITE_COLUMN = "ALTER TABLE usage ADD COLUMN cache_write_tokens INTEGER NOT NULL DEFAULT 0;";
+
 /** `data/tenants/{tenantId}/registry.db` */
 export const REGISTRY_MIGRATIONS: readonly string[] = [
   `
@@ -394,7 +397,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   [UPLOAD_TABLES, TRANSFER_TABLES, ROOM_AGENT_TABLES].join("\n"),
   UNCHARGED_TURN_TABLES,
   LOOKUP_TABLES,
-  MCP_SERVER_TABLES,
+  [MCP_SERVER_TABLES, CACHE_WRITE_COLUMN].join("\n"),
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

@@ -14,10 +14,11 @@ type CreditField = (typeof CREDIT_FIELDS)[number];
 
 const ADD_USAGE = `
   INSERT INTO usage (day, session_id, user_id, project_id, model, agent_type, turns, model_turns,
-    input_tokens, cached_tokens, output_tokens, credits, uncharged_credits)
-  SELECT ?, id, coalesce(turn_user, ''), coalesce(project_id, ''), ?, agent_type, ?, 1, ?, ?, ?, ?, ? FROM sessions WHERE id = ?
+    input_tokens, cached_tokens, cache_write_tokens, output_tokens, credits, uncharged_credits)
+  SELECT ?, id, coalesce(turn_user, ''), coalesce(project_id, ''), ?, agent_type, ?, 1, ?, ?, ?, ?, ?, ? FROM sessions WHERE id = ?
   ON CONFLICT DO UPDATE SET turns = turns + excluded.turns, model_turns = model_turns + 1,
     input_tokens = input_tokens + excluded.input_tokens, cached_tokens = cached_tokens + excluded.cached_tokens,
+    cache_write_tokens = cache_write_tokens + excluded.cache_write_tokens,
     output_tokens = output_tokens + excluded.output_tokens, credits = credits + excluded.credits,
     uncharged_credits = uncharged_credits + excluded.uncharged_credits`;
 
@@ -62,9 +63,9 @@ function usageRows(usage: TurnUsage, sessionId: string, time: number): Statement
   const models: ModelUsage[] = usage.models === undefined || usage.models.length === 0 ? [{ ...usage, model: "" }] : usage.models;
   const restOf = (field: CreditField) => microsOf(usage[field]) - models.reduce((sum, model) => sum + microsOf(model[field]), 0);
   const day = new Date(time).toISOString().slice(0, 10);
-  return models.map(({ model, inputTokens, outputTokens, cachedInputTokens = 0, ...own }, index) => {
+  return models.map(({ model, inputTokens, outputTokens, cachedInputTokens = 0, cacheWriteTokens = 0, ...own }, index) => {
     const isFirst = index === 0;
-    const tokens = [inputTokens, cachedInputTokens, outputTokens].map((count) => Math.min(count, LARGEST_COUNT));
+    const tokens = [inputTokens, cachedInputTokens, cacheWriteTokens, outputTokens].map((count) => Math.min(count, LARGEST_COUNT));
     const credits = CREDIT_FIELDS.map((field) => microsOf(own[field]) + (isFirst ? restOf(field) : 0));
     return {
       sql: ADD_USAGE,

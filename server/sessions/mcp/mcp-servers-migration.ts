@@ -1,4 +1,4 @@
-/** Version 16 of the registry. */
+/** Part of version 16 of the registry. */
 export const MCP_SERVER_TABLES = `
   -- MCP servers that users have set.
   CREATE TABLE mcp_servers (

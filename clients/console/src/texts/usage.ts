@@ -29,6 +29,7 @@ export const usageText = {
   turns: "Turns",
   tokens: "Tokens",
   cached: (share: number) => `${number(Math.round(share * 100))} % cached`,
+  cacheWrites: "Cache writes",
   credits: "Credits",
   uncharged: "Uncharged credits",
   groups: { user: "By person", project: "By project", agent: "By agent", model: "By model" } satisfies Partial<Record<UsageGroup, string>>,

@@ -69,6 +69,7 @@ interface UsageTableProps {
 export function UsageTable({ items, heading, nameless, isCharged, names }: UsageTableProps): JSX.Element {
   if (items.length === 0) return <p class="soft padded">{text.nothing}</p>;
   const hasUncharged = items.some(({ unchargedCredits }) => unchargedCredits !== undefined);
+  const hasWrites = items.some(({ cacheWriteTokens }) => cacheWriteTokens !== undefined);
   return (
     <table class="usage-table">
       <thead>
@@ -76,6 +77,7 @@ export function UsageTable({ items, heading, nameless, isCharged, names }: Usage
           <th scope="col">{heading}</th>
           <th scope="col">{text.turns}</th>
           <th scope="col">{text.tokens}</th>
+          {hasWrites && <th scope="col">{text.cacheWrites}</th>}
           {isCharged && <th scope="col">{text.credits}</th>}
           {hasUncharged && <th scope="col">{text.uncharged}</th>}
         </tr>
@@ -88,6 +90,7 @@ export function UsageTable({ items, heading, nameless, isCharged, names }: Usage
             <td title={item.inputTokens === 0 ? undefined : text.cached(item.cachedInputTokens / item.inputTokens)}>
               {number(tokensOf(item))}
             </td>
+            {hasWrites && <td>{number(item.cacheWriteTokens ?? 0)}</td>}
             {isCharged && <td>{item.credits}</td>}
             {hasUncharged && <td>{item.unchargedCredits ?? "0"}</td>}
           </tr>

@@ -5929,6 +5929,8 @@ export interface UsageItem {
   inputTokens: Count;
   /** Number of the input tokens that were read from a cache. */
   cachedInputTokens: Count;
+  /** Number of the input tokens that were written to a cache. Absent if it is 0. */
+  cacheWriteTokens?: Count;
   /** Output tokens. */
   outputTokens: Count;
   /** Credits that the turns were charged. */

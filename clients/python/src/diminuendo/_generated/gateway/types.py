@@ -6209,6 +6209,8 @@ class UsageItem(TypedDict):
     """Input tokens, including cached ones."""
     cachedInputTokens: Count
     """Number of the input tokens that were read from a cache."""
+    cacheWriteTokens: NotRequired[Count]
+    """Number of the input tokens that were written to a cache. Absent if it is 0."""
     outputTokens: Count
     """Output tokens."""
     credits: Decimal
