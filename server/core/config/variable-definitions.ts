@@ -102,7 +102,7 @@ const EXTERNAL_PROVIDER = {
 const AGENTS = {
   AGENTS_FILE: { about: "JSON file with the [agent catalogue](../guides/agents.md)" },
   ANTHROPIC_API_KEY: {
-    about: "without `AGENTS_FILE`: adds the agent [`assistant`](../guides/agents.md#use-a-language-model) with a model of Anthropic",
+    about: "without `AGENTS_FILE`: adds the agent [`assistant`](../guides/models.md#use-a-language-model) with a model of Anthropic",
   },
   OPENAI_API_KEY: { about: "the same with a model of OpenAI. Of these keys and `OLLAMA_HOST`, the first in this table counts" },
   OPENAI_BASE_URL: { about: "base URL of another server for `OPENAI_API_KEY`, with the Responses API or chat completions" },

@@ -8,6 +8,7 @@ import { temporaryFolder } from "../fixtures/temporary-folder.ts";
 import { Page } from "./page.ts";
 
 const PAGE = await Page.read("docs/guides/agents.md");
+const MODELS = await Page.read("docs/guides/models.md");
 const PROGRAMS = PAGE.section("Add an agent program");
 
 type Entries = Record<"AcpAgent" | "EnsembleAgent", { properties: object }>;
@@ -19,10 +20,8 @@ function fieldsOf(type: keyof Entries): string[] {
 }
 
 /** Returns the fields that a section's table lists. */
-function listedIn(heading: string): string[] {
-  return PAGE.section(heading)
-    .rows()
-    .flatMap(([names = ""]) => [...names.matchAll(/`(\w+)`/g)].map(([, name = ""]) => name));
+function listedIn(section: Page): string[] {
+  return section.rows().flatMap(([names = ""]) => [...names.matchAll(/`(\w+)`/g)].map(([, name = ""]) => name));
 }
 
 test("the gateway accepts the catalogue and offers its agents", async () => {
@@ -37,14 +36,14 @@ test("the gateway accepts the catalogue and offers its agents", async () => {
 });
 
 test("the tables list every field of an entry, with its default", () => {
-  expect(listedIn("Fields of an entry").sort()).toEqual(fieldsOf("AcpAgent").sort());
+  expect(listedIn(PAGE.section("Fields of an entry")).sort()).toEqual(fieldsOf("AcpAgent").sort());
   const common = fieldsOf("AcpAgent");
-  expect(listedIn("Use a language model").sort()).toEqual(
+  expect(listedIn(MODELS.section("Use a language model")).sort()).toEqual(
     fieldsOf("EnsembleAgent")
       .filter((field) => !common.includes(field))
       .sort(),
   );
-  const defaults = Object.fromEntries(PAGE.rows().map(([name = "", value]) => [name, value]));
+  const defaults = Object.fromEntries([...PAGE.rows(), ...MODELS.rows()].map(([name = "", value]) => [name, value]));
   expect(defaults).toMatchObject({
     "`startMs`": String(LIMITS.agentStartTimeout),
     "`silenceMs`": String(LIMITS.agentSilence),
@@ -55,7 +54,7 @@ test("the tables list every field of an entry, with its default", () => {
 
 test("the gateway offers a language model that four lines describe", async () => {
   const file = join(await temporaryFolder(), "models.json");
-  await writeFile(file, PAGE.section("Use a language model").block("json", '"ensemble"'));
+  await writeFile(file, MODELS.section("Use a language model").block("json", '"ensemble"'));
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder(), env: { AGENTS_FILE: file } });
   const { items } = (await (await fetch(`${gateway.url}/api/v1/agents`)).json()) as { items: object[] };
   expect(items).toContainEqual(expect.objectContaining({ agentType: "assistant", kind: "ensemble" }));
