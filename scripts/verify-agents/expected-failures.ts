@@ -1,9 +1,12 @@
 import type { AgentName } from "./rig/agents.ts";
+import type { Target } from "./targets.ts";
 
 export interface CheckResult {
   readonly check: string;
   /** Reason for which the check failed; null if it holds. */
   readonly failure: string | null;
+  /** What the agent lacks, if the check does not apply to it. */
+  readonly notOffered?: string;
   readonly seconds: number;
 }
 
@@ -52,16 +55,17 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
 
 /** A result, compared with the expected failures. */
 export interface Outcome {
-  readonly status: "ok" | "expected" | "FAILED";
+  readonly status: "ok" | "skipped" | "expected" | "FAILED";
   readonly detail: string | null;
 }
 
 export function outcomeOf(
-  agent: AgentName,
-  { check, failure }: CheckResult,
+  target: Target,
+  { check, failure, notOffered }: CheckResult,
   list: readonly ExpectedFailure[] = EXPECTED_FAILURES,
 ): Outcome {
-  const expected = list.find((entry) => entry.check === check && entry.agents.includes(agent));
+  if (notOffered !== undefined) return { status: "skipped", detail: notOffered };
+  const expected = list.find((entry) => entry.check === check && entry.agents.some((agent) => agent === target));
   if (failure !== null)
     return expected?.failure.test(failure) ? { status: "expected", detail: expected.cause } : { status: "FAILED", detail: failure };
   if (expected === undefined) return { status: "ok", detail: null };

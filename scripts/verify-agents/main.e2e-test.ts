@@ -9,9 +9,14 @@ import { parseOptions } from "./options.ts";
 const MAIN = fileURLToPath(new URL("main.ts", import.meta.url));
 
 test("arguments select agents and checks", () => {
-  expect(parseOptions([]).agents).toEqual(["claude", "codex", "gemini", "opencode"]);
-  expect(parseOptions(["codex", "--only", "image"])).toMatchObject({ agents: ["codex"], checks: ["passes an image on"] });
-  expect(parseOptions(["--short"]).checks).toHaveLength(1);
+  expect([...parseOptions([]).checks.keys()]).toEqual(["claude", "codex", "gemini", "opencode", "llama.cpp"]);
+  expect([...parseOptions(["codex", "--only", "an image on"]).checks]).toEqual([["codex", ["passes an image on"]]]);
+  expect([...parseOptions(["--short"]).checks.values()].map((names) => names.length)).toEqual([1, 1, 1, 1]);
+});
+
+test("only a run of everything may rewrite the table", () => {
+  const runs = [[], ["--keep"], ["--short"], ["codex"], ["--only", "file"]];
+  expect(runs.map((args) => parseOptions(args).isComplete)).toEqual([true, true, false, false, false]);
 });
 
 test.each([

@@ -1,25 +1,29 @@
 import { once } from "node:events";
-import { mkdtemp, realpath, rm } from "node:fs/promises";
+import { mkdtemp, readFile, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { type CheckResult, type Outcome, outcomeOf } from "./expected-failures.ts";
+import { installLlama } from "./llama/install.ts";
 import { type Options, parseOptions, USAGE } from "./options.ts";
-import type { AgentName } from "./rig/agents.ts";
 import { isolationProblem, spawnIsolated } from "./rig/isolation.ts";
 import { installPrograms } from "./rig/programs.ts";
 import type { CheckPlan } from "./run-checks.ts";
+import { PAGE, withTable } from "./table.ts";
+import type { Target } from "./targets.ts";
 
 /*
- * Runs Claude Code, Codex, Gemini CLI and OpenCode through a gateway, against a scripted model and without a network: `npm run
- * verify:agents`. Exits with 1 if a result is unexpected, and with 2 if the checks cannot run.
+ * Runs Claude Code, Codex, Gemini CLI and OpenCode against a scripted model, and the model agent against llama.cpp, through a gateway
+ * and without a network: `npm run verify:agents`. Exits with 1 if a result is unexpected, and with 2 if the checks cannot run.
  */
 
 const RUN_CHECKS = fileURLToPath(new URL("run-checks.ts", import.meta.url));
 
 const interruption = new AbortController();
-const counts: Record<Outcome["status"], number> = { ok: 0, expected: 0, FAILED: 0 };
+const counts: Record<Outcome["status"], number> = { ok: 0, skipped: 0, expected: 0, FAILED: 0 };
+/** By target and check. */
+const outcomes = new Map<string, Outcome>();
 
 function cannotRun(message: string): never {
   console.error(message);
@@ -34,10 +38,11 @@ function readOptions(): Options {
   }
 }
 
-function report(agent: AgentName, result: CheckResult): void {
-  const { status, detail } = outcomeOf(agent, result);
+function report(target: Target, result: CheckResult): void {
+  const { status, detail } = outcomeOf(target, result);
+  outcomes.set(`${target}: ${result.check}`, { status, detail });
   counts[status]++;
-  console.log(`${status.padEnd(8)} ${agent}: ${result.check} (${result.seconds} s)`);
+  console.log(`${status.padEnd(8)} ${target}: ${result.check} (${result.seconds} s)`);
   if (detail !== null) console.log(detail.trim().replace(/^/gm, " ".repeat(11)));
 }
 
@@ -50,21 +55,35 @@ async function runIsolated(plan: CheckPlan): Promise<void> {
   for await (const line of createInterface({ input: child.stdout })) {
     const result = JSON.parse(line) as CheckResult;
     remaining.delete(result.check);
-    report(plan.agent, result);
+    report(plan.target, result);
   }
   await closed;
   if (interruption.signal.aborted) return;
-  for (const check of remaining) report(plan.agent, { check, failure: "The run ended before this check.", seconds: 0 });
+  for (const check of remaining) report(plan.target, { check, failure: "The run ended before this check.", seconds: 0 });
 }
 
-async function verify(agent: AgentName, { checks, keepsFolders }: Options): Promise<void> {
+async function verify(target: Target, checks: readonly string[], { keepsFolders }: Options): Promise<void> {
   const folder = await realpath(await mkdtemp(join(tmpdir(), "verify-agents-")));
   try {
-    if (!interruption.signal.aborted) await runIsolated({ agent, folder, checks, recordsMessages: keepsFolders });
+    if (!interruption.signal.aborted) await runIsolated({ target, folder, checks, recordsMessages: keepsFolders });
   } finally {
     if (keepsFolders) console.log(`kept     ${folder}`);
     else await rm(folder, { recursive: true, force: true });
   }
+}
+
+async function install({ checks }: Options): Promise<void> {
+  if (checks.keys().some((target) => target !== "llama.cpp") && !installPrograms()) cannotRun("Cannot install the agents.");
+  if (!checks.has("llama.cpp")) return;
+  await installLlama().catch((error: Error) => cannotRun(`Cannot install llama.cpp: ${error.message}\nName agents to run without it.`));
+}
+
+async function writeTable(): Promise<void> {
+  const page = await readFile(PAGE, "utf8");
+  await writeFile(
+    PAGE,
+    withTable(page, (target, check) => outcomes.get(`${target}: ${check}`) ?? { status: "FAILED", detail: null }),
+  );
 }
 
 const options = readOptions();
@@ -76,11 +95,12 @@ const problem = isolationProblem();
 if (problem !== null) {
   cannotRun(`Cannot run the agents without a network: ${problem}\nThis needs Linux with user namespaces, util-linux and iproute2.`);
 }
-if (!installPrograms()) cannotRun("Cannot install the agents.");
+await install(options);
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => interruption.abort());
-for (const agent of options.agents) {
-  await verify(agent, options);
+for (const [target, checks] of options.checks) {
+  await verify(target, checks, options);
   if (interruption.signal.aborted) cannotRun("Interrupted.");
 }
-console.log(`\n${counts.ok} passed, ${counts.expected} failed as expected, ${counts.FAILED} failed`);
+if (options.isComplete && counts.FAILED === 0) await writeTable();
+console.log(`\n${counts.ok} passed, ${counts.skipped} not offered, ${counts.expected} failed as expected, ${counts.FAILED} failed`);
 process.exitCode = counts.FAILED === 0 ? 0 : 1;

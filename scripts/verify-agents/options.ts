@@ -1,19 +1,20 @@
 import { parseArgs } from "node:util";
-import { ALL_CHECKS } from "./checks/all-checks.ts";
-import { SHORT_SCENARIO } from "./checks/short-scenario.ts";
-import { AGENT_NAMES, type AgentName } from "./rig/agents.ts";
+import { checksOf, TARGETS, type Target } from "./targets.ts";
 
 export const USAGE = `Usage: npm run verify:agents -- [--short] [--only TEXT] [--keep] [AGENT…]
 
-  AGENT        ${AGENT_NAMES.join(", ")}; all by default
+  AGENT        ${TARGETS.join(", ")}; all by default
   --short      run only the scenario that CI runs
   --only TEXT  run only the checks whose name contains TEXT
-  --keep       keep each agent's folder, with the gateway's log and the agent's messages`;
+  --keep       keep each agent's folder, with the gateway's log and the agent's messages
+
+A complete run without unexpected results rewrites the table in docs/guides/agents.md.`;
 
 export interface Options {
-  readonly agents: readonly AgentName[];
-  /** Names of the checks. */
-  readonly checks: readonly string[];
+  /** Names of the checks by target. */
+  readonly checks: ReadonlyMap<Target, readonly string[]>;
+  /** Whether all checks of all targets are selected. */
+  readonly isComplete: boolean;
   readonly keepsFolders: boolean;
   readonly showsHelp: boolean;
 }
@@ -26,10 +27,11 @@ export function parseOptions(args: readonly string[]): Options {
     options: { short: { type: "boolean" }, only: { type: "string" }, keep: { type: "boolean" }, help: { type: "boolean", short: "h" } },
   });
   const { short = false, only = "", keep = false, help = false } = values;
-  const unknown = positionals.filter((name) => !AGENT_NAMES.some((agent) => agent === name));
+  const unknown = positionals.filter((name) => !TARGETS.some((target) => target === name));
   if (unknown.length > 0) throw new Error(`Unknown agent: ${unknown.join(", ")}.`);
-  const checks = Object.keys(short ? SHORT_SCENARIO : ALL_CHECKS).filter((name) => name.includes(only));
-  if (checks.length === 0) throw new Error(`No check has "${only}" in its name.`);
-  const agents = AGENT_NAMES.filter((agent) => positionals.length === 0 || positionals.includes(agent));
-  return { agents, checks, keepsFolders: keep, showsHelp: help };
+  const targets = TARGETS.filter((target) => positionals.length === 0 || positionals.includes(target));
+  const selected = targets.map((target) => [target, checksOf(target, short).filter((name) => name.includes(only))] as const);
+  const checks = new Map(selected.filter(([, names]) => names.length > 0));
+  if (checks.size === 0) throw new Error(`No check has "${only}" in its name.`);
+  return { checks, isComplete: targets.length === TARGETS.length && !short && only === "", keepsFolders: keep, showsHelp: help };
 }

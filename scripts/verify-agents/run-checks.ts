@@ -1,35 +1,56 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { GatewayProcess } from "../../server/test/fixtures/gateway-process.ts";
 import { ALL_CHECKS } from "./checks/all-checks.ts";
-import type { Check } from "./checks/check.ts";
+import { NotOffered } from "./checks/check.ts";
 import { SHORT_SCENARIO } from "./checks/short-scenario.ts";
 import type { CheckResult } from "./expected-failures.ts";
+import { LLAMA_CHECKS } from "./llama/checks.ts";
+import { LlamaRig } from "./llama/llama-rig.ts";
 import { Rig, type RigOptions } from "./rig/rig.ts";
+import type { Target } from "./targets.ts";
 
-/* Runs checks of one agent. `main.ts` starts it in isolation, with a `CheckPlan` as JSON, and reads a `CheckResult` from each line. */
+/* Runs checks of one target. `main.ts` starts it in isolation, with a `CheckPlan` as JSON, and reads a `CheckResult` from each line. */
 
-export interface CheckPlan extends RigOptions {
+export interface CheckPlan extends Omit<RigOptions, "agent"> {
+  readonly target: Target;
   /** Names of the checks. */
   readonly checks: readonly string[];
+}
+
+/** A started gateway, and its checks by name. */
+interface Suite {
+  readonly gateway: GatewayProcess;
+  readonly checks: readonly (readonly [name: string, run: () => Promise<void>])[];
 }
 
 /** Time after which a check is considered to hang. */
 const CHECK_LIMIT_MS = 5 * 60_000;
 
-async function run(check: Check, rig: Rig): Promise<void> {
-  await rig.deleteSessions();
-  await check(await rig.createSession(), rig);
+async function startSuite({ target, ...options }: CheckPlan): Promise<Suite> {
+  if (target === "llama.cpp") {
+    const rig = await LlamaRig.start(options.folder);
+    return { gateway: rig.gateway, checks: Object.entries(LLAMA_CHECKS).map(([name, check]) => [name, () => check(rig)]) };
+  }
+  const rig = await Rig.start({ ...options, agent: target });
+  const checks: Suite["checks"] = Object.entries({ ...SHORT_SCENARIO, ...ALL_CHECKS }).map(([name, check]) => [
+    name,
+    async () => {
+      await rig.deleteSessions();
+      await check(await rig.createSession(), rig);
+    },
+  ]);
+  return { gateway: rig.gateway, checks };
 }
 
-/** Returns the reason for which a check fails; null if it holds. */
-function failureOf(check: Check, rig: Rig): Promise<string | null> {
+function verdictOf(run: () => Promise<void>): Promise<Pick<CheckResult, "failure" | "notOffered">> {
   return Promise.race([
-    run(check, rig).then(
-      () => null,
-      (error: Error) => error.message,
+    run().then(
+      () => ({ failure: null }),
+      (error: Error) => (error instanceof NotOffered ? { failure: null, notOffered: error.message } : { failure: error.message }),
     ),
-    sleep(CHECK_LIMIT_MS, `The check did not end within ${CHECK_LIMIT_MS / 60_000} minutes.`),
+    sleep(CHECK_LIMIT_MS, { failure: `The check did not end within ${CHECK_LIMIT_MS / 60_000} minutes.` }),
   ]);
 }
 
@@ -37,16 +58,12 @@ function failureOf(check: Check, rig: Rig): Promise<string | null> {
 process.stdin.once("end", () => process.exit(1)).resume();
 
 const plan = JSON.parse(process.argv[2] ?? "") as CheckPlan;
-const rig = await Rig.start(plan);
-for (const [name, check] of Object.entries({ ...SHORT_SCENARIO, ...ALL_CHECKS })) {
-  if (!plan.checks.includes(name)) continue;
+const { gateway, checks } = await startSuite(plan);
+for (const [check, run] of checks) {
+  if (!plan.checks.includes(check)) continue;
   const began = performance.now();
-  const result: CheckResult = {
-    check: name,
-    failure: await failureOf(check, rig),
-    seconds: Math.round((performance.now() - began) / 1000),
-  };
-  await writeFile(join(plan.folder, "gateway.log"), [...rig.gateway.output, rig.gateway.errors].join("\n"));
+  const result: CheckResult = { check, ...(await verdictOf(run)), seconds: Math.round((performance.now() - began) / 1000) };
+  await writeFile(join(plan.folder, "gateway.log"), [...gateway.output, gateway.errors].join("\n"));
   console.log(JSON.stringify(result));
 }
 process.exit(0);

@@ -4,7 +4,7 @@ import { USAGE } from "../model/model-api.ts";
 import { wasSent } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
 
-const PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==";
+export const PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==";
 /** Prefix of every PNG image in base64. Agents may encode an image again. */
 const PNG_SIGNATURE = "iVBORw0KGgo";
 const SPREADSHEET = {

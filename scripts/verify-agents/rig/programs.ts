@@ -14,6 +14,11 @@ export function programPath(path: string): string {
   return join(PACKAGE, "node_modules", path);
 }
 
+/** Returns the version of a package that is installed for the checks. */
+export function pinnedVersion(name: string): string | undefined {
+  return readPackages(join(PACKAGE, "package-lock.json"))[`node_modules/${name}`]?.version;
+}
+
 /** Installs the agents, unless the locked versions are there. Returns whether they are installed. */
 export function installPrograms(): boolean {
   // npm writes this file at the end of an installation.

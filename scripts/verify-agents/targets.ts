@@ -1,0 +1,14 @@
+import { ALL_CHECKS } from "./checks/all-checks.ts";
+import { SHORT_SCENARIO } from "./checks/short-scenario.ts";
+import { LLAMA_CHECKS } from "./llama/checks.ts";
+import { AGENT_NAMES } from "./rig/agents.ts";
+
+/** What can be checked: the agent programs, and the model agent with llama.cpp. */
+export const TARGETS = [...AGENT_NAMES, "llama.cpp"] as const;
+export type Target = (typeof TARGETS)[number];
+
+/** Returns the names of a target's checks. @param isShort only those that CI runs */
+export function checksOf(target: Target, isShort = false): string[] {
+  if (target === "llama.cpp") return isShort ? [] : Object.keys(LLAMA_CHECKS);
+  return Object.keys(isShort ? SHORT_SCENARIO : ALL_CHECKS);
+}
