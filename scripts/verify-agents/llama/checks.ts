@@ -28,6 +28,8 @@ export const LLAMA_CHECKS: Readonly<Record<string, (rig: LlamaRig) => Promise<vo
       `No tool has a result. The answer is: ${end.finalText}`,
     );
     assert.match(end.finalText, /mango/);
+    // The server answers even if it cannot compile the tools, but no longer holds calls to their schemas.
+    assert(!(await rig.serverLog()).includes("error parsing grammar"), "The server cannot compile the schemas of the tools.");
   },
 
   async "reads the conversation from the cache after a restart"(rig) {
@@ -62,13 +64,13 @@ export const LLAMA_CHECKS: Readonly<Record<string, (rig: LlamaRig) => Promise<vo
 
   async "a conversation outgrows the context"(rig) {
     const session = await rig.createSession("without-tools");
-    for (let turn = 0; turn < 6; turn++) await run(session, `${PARAGRAPH.repeat(CONTEXT_TOKENS / 500)}${QUESTION}`);
+    for (let turn = 0; turn < 6; turn++) await run(session, `${PARAGRAPH.repeat(Math.ceil(CONTEXT_TOKENS / 550))}${QUESTION}`);
   },
 
   async "agents check finds a wrong key"({ rest }) {
     const [right, wrong] = [await rest.agents.check({ agentType: "with-tools" }), await rest.agents.check({ agentType: "wrong-key" })];
     assert(right.body.ready, right.body.message);
-    assert.match(wrong.body.message ?? "The agent is ready.", /WRONG_API_KEY/);
+    assert.match(wrong.body.message ?? "The agent is ready.", /does not accept the key/);
   },
 };
 

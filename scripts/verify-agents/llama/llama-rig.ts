@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { openSync } from "node:fs";
-import { mkdir, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
@@ -14,7 +14,7 @@ const TEMPLATE = fileURLToPath(new URL("chat-template.jinja", import.meta.url));
 const PORT = "8080";
 const URL_OF_SERVER = `http://127.0.0.1:${PORT}`;
 const POLL_MS = 100;
-export const CONTEXT_TOKENS = 4096;
+export const CONTEXT_TOKENS = 2048;
 
 /** Entries of the agent catalogue. Only the server knows the size of the context. */
 const ENTRY = { runtime: "ensemble", api: "llama.cpp", url: `${URL_OF_SERVER}/v1`, model: "SmolLM2", apiKey: "LLAMA_API_KEY" };
@@ -30,8 +30,10 @@ export class LlamaRig {
   readonly gateway: GatewayProcess;
   readonly client: DiminuendoClient;
   readonly rest: RestClient;
+  readonly #logFile: string;
 
-  private constructor(gateway: GatewayProcess) {
+  private constructor(gateway: GatewayProcess, logFile: string) {
+    this.#logFile = logFile;
     this.gateway = gateway;
     this.client = new DiminuendoClient({ url: gateway.url, reconnect: { maxDelayMs: 500 } });
     this.rest = new RestClient({ url: gateway.url });
@@ -39,10 +41,11 @@ export class LlamaRig {
 
   /** @param folder an empty folder for the gateway's data and the server's log */
   static async start(folder: string): Promise<LlamaRig> {
-    await startServer(join(folder, "llama-server.log"));
+    const logFile = join(folder, "llama-server.log");
+    await startServer(logFile);
     const env = { AGENTS_FILE: join(folder, "agents.json"), LLAMA_API_KEY: API_KEY, WRONG_API_KEY: "wrong-key" };
     await writeFile(env.AGENTS_FILE, JSON.stringify(AGENTS));
-    const rig = new LlamaRig(await GatewayProcess.startWithoutEnd({ dataDir: join(folder, "data"), env }));
+    const rig = new LlamaRig(await GatewayProcess.startWithoutEnd({ dataDir: join(folder, "data"), env }), logFile);
     await rig.client.connect();
     return rig;
   }
@@ -54,6 +57,10 @@ export class LlamaRig {
     await mkdir(workspace, { recursive: true });
     for (const [name, content] of Object.entries(files)) await writeFile(join(workspace, name), content);
     return this.client.join(id);
+  }
+
+  serverLog(): Promise<string> {
+    return readFile(this.#logFile, "utf8");
   }
 
   /** Whether the server is working on a request. */

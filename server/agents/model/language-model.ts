@@ -1,5 +1,6 @@
 import { APICallError, defaultSettingsMiddleware, type LanguageModelMiddleware, wrapLanguageModel } from "ai";
 import { EnsembleLanguageModel } from "./ensemble-language-model.ts";
+import { grammarSchema } from "./grammar-schema.ts";
 import type { ModelEndpoint } from "./model-request.ts";
 import { PROVIDERS, type Provider } from "./providers.ts";
 
@@ -19,11 +20,22 @@ const NO_SUCH_API: ReadonlySet<number | undefined> = new Set([404, 405, 501]);
 /** Base URLs of the servers that were found to have chat completions, but no Responses API. */
 const chatOnly = new Set<string>();
 
+/** Any server of chat completions may be a local one. */
+const GRAMMAR_SCHEMAS: LanguageModelMiddleware = {
+  async transformParams({ params }) {
+    const tools = params.tools?.map((tool) =>
+      tool.type === "function" ? { ...tool, inputSchema: grammarSchema(tool.inputSchema) } : tool,
+    );
+    return tools === undefined ? params : { ...params, tools };
+  },
+};
+
 /** Each package is loaded when its provider is first used. */
 const CLIENTS: Readonly<Record<Provider["client"], (endpoint: ModelEndpoint, connection: Connection) => Promise<Model>>> = {
   async chat({ model }, connection) {
     const { createOpenAICompatible } = await import("@ai-sdk/openai-compatible");
-    return createOpenAICompatible({ name: "openai", includeUsage: true, ...connection })(model);
+    const client = createOpenAICompatible({ name: "openai", includeUsage: true, ...connection });
+    return wrapLanguageModel({ model: client(model), middleware: GRAMMAR_SCHEMAS });
   },
   async responses(endpoint, connection) {
     const { createOpenAI, openaiModelCapabilities } = await import("@ai-sdk/openai");
