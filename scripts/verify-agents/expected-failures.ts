@@ -5,8 +5,6 @@ export interface CheckResult {
   readonly check: string;
   /** Reason for which the check failed; null if it holds. */
   readonly failure: string | null;
-  /** What the agent lacks, if the check does not apply to it. */
-  readonly notOffered?: string;
   readonly seconds: number;
 }
 
@@ -55,16 +53,11 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
 
 /** A result, compared with the expected failures. */
 export interface Outcome {
-  readonly status: "ok" | "skipped" | "expected" | "FAILED";
+  readonly status: "ok" | "expected" | "FAILED";
   readonly detail: string | null;
 }
 
-export function outcomeOf(
-  target: Target,
-  { check, failure, notOffered }: CheckResult,
-  list: readonly ExpectedFailure[] = EXPECTED_FAILURES,
-): Outcome {
-  if (notOffered !== undefined) return { status: "skipped", detail: notOffered };
+export function outcomeOf(target: Target, { check, failure }: CheckResult, list: readonly ExpectedFailure[] = EXPECTED_FAILURES): Outcome {
   const expected = list.find((entry) => entry.check === check && entry.agents.some((agent) => agent === target));
   if (failure !== null)
     return expected?.failure.test(failure) ? { status: "expected", detail: expected.cause } : { status: "FAILED", detail: failure };

@@ -21,7 +21,7 @@ import type { Target } from "./targets.ts";
 const RUN_CHECKS = fileURLToPath(new URL("run-checks.ts", import.meta.url));
 
 const interruption = new AbortController();
-const counts: Record<Outcome["status"], number> = { ok: 0, skipped: 0, expected: 0, FAILED: 0 };
+const counts: Record<Outcome["status"], number> = { ok: 0, expected: 0, FAILED: 0 };
 /** By target and check. */
 const outcomes = new Map<string, Outcome>();
 
@@ -102,5 +102,5 @@ for (const [target, checks] of options.checks) {
   if (interruption.signal.aborted) cannotRun("Interrupted.");
 }
 if (options.isComplete && counts.FAILED === 0) await writeTable();
-console.log(`\n${counts.ok} passed, ${counts.skipped} not offered, ${counts.expected} failed as expected, ${counts.FAILED} failed`);
+console.log(`\n${counts.ok} passed, ${counts.expected} failed as expected, ${counts.FAILED} failed`);
 process.exitCode = counts.FAILED === 0 ? 0 : 1;

@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { GatewayProcess } from "../../server/test/fixtures/gateway-process.ts";
 import { ALL_CHECKS } from "./checks/all-checks.ts";
-import { NotOffered } from "./checks/check.ts";
 import { SHORT_SCENARIO } from "./checks/short-scenario.ts";
 import type { CheckResult } from "./expected-failures.ts";
 import { LLAMA_CHECKS } from "./llama/checks.ts";
@@ -44,13 +43,14 @@ async function startSuite({ target, ...options }: CheckPlan): Promise<Suite> {
   return { gateway: rig.gateway, checks };
 }
 
-function verdictOf(run: () => Promise<void>): Promise<Pick<CheckResult, "failure" | "notOffered">> {
+/** Returns the reason for which a check fails; null if it holds. */
+function failureOf(run: () => Promise<void>): Promise<string | null> {
   return Promise.race([
     run().then(
-      () => ({ failure: null }),
-      (error: Error) => (error instanceof NotOffered ? { failure: null, notOffered: error.message } : { failure: error.message }),
+      () => null,
+      (error: Error) => error.message,
     ),
-    sleep(CHECK_LIMIT_MS, { failure: `The check did not end within ${CHECK_LIMIT_MS / 60_000} minutes.` }),
+    sleep(CHECK_LIMIT_MS, `The check did not end within ${CHECK_LIMIT_MS / 60_000} minutes.`),
   ]);
 }
 
@@ -62,7 +62,7 @@ const { gateway, checks } = await startSuite(plan);
 for (const [check, run] of checks) {
   if (!plan.checks.includes(check)) continue;
   const began = performance.now();
-  const result: CheckResult = { check, ...(await verdictOf(run)), seconds: Math.round((performance.now() - began) / 1000) };
+  const result: CheckResult = { check, failure: await failureOf(run), seconds: Math.round((performance.now() - began) / 1000) };
   await writeFile(join(plan.folder, "gateway.log"), [...gateway.output, gateway.errors].join("\n"));
   console.log(JSON.stringify(result));
 }

@@ -10,15 +10,14 @@ const asExpected: Results = (target, check) => {
 
 test("the manual's table has today's versions, checks and known faults; if not, run npm run verify:agents", async () => {
   const page = await readFile(PAGE, "utf8");
-  // Only a run knows what an agent does not offer.
-  expect(page.replaceAll("| not offered ", "| yes ")).toBe(withTable(page, asExpected));
+  expect(page).toBe(withTable(page, asExpected));
 });
 
 test("each cell shows the result of its agent and check", async () => {
   const page = withTable(await readFile(PAGE, "utf8"), (target, check) => ({
-    status: target === "codex" && check === "edits a file" ? "skipped" : "ok",
+    status: target === "codex" && check === "edits a file" ? "FAILED" : "ok",
     detail: null,
   }));
-  expect(page).toContain("| edits a file | yes | not offered | yes | yes |\n");
+  expect(page).toContain("| edits a file | yes | no | yes | yes |\n");
   expect(page).toContain("| creates a file | yes | yes | yes | yes |\n");
 });

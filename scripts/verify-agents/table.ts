@@ -43,5 +43,5 @@ function table(targets: readonly [Target, ...Target[]], titles: readonly string[
 
 function cell({ status, detail }: Outcome): string {
   if (status === "expected") return `no (${EXPECTED_FAILURES.findIndex(({ cause }) => cause === detail) + 1})`;
-  return { ok: "yes", skipped: "not offered", FAILED: "no" }[status];
+  return status === "ok" ? "yes" : "no";
 }

@@ -2,8 +2,9 @@ import { ABILITY_CHECKS } from "./abilities.ts";
 import type { Checks } from "./check.ts";
 import { HISTORY_CHECKS } from "./history.ts";
 import { INTERRUPTION_CHECKS } from "./interruptions.ts";
-import { REPORT_CHECKS } from "./reports.ts";
+import { JOURNEY_CHECKS } from "./journey.ts";
 import { MCP_CHECKS } from "./mcp.ts";
+import { REPORT_CHECKS } from "./reports.ts";
 import { SETTINGS_CHECKS } from "./settings.ts";
 import { SIGN_IN_CHECKS } from "./sign-in.ts";
 import { TURN_CHECKS } from "./turns.ts";
@@ -18,4 +19,5 @@ export const ALL_CHECKS: Checks = {
   ...ABILITY_CHECKS,
   ...MCP_CHECKS,
   ...SIGN_IN_CHECKS,
+  ...JOURNEY_CHECKS,
 };

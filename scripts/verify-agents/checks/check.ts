@@ -6,6 +6,3 @@ export type Check = (session: ScriptedSession, rig: Rig) => Promise<void>;
 
 /** Checks by name. */
 export type Checks = Readonly<Record<string, Check>>;
-
-/** Thrown by a check whose subject the agent does not have, such as sub-agents. */
-export class NotOffered extends Error {}

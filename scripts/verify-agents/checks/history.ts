@@ -38,6 +38,6 @@ export const HISTORY_CHECKS: Checks = {
   },
 };
 
-function chargeOf({ inputTokens, outputTokens, cost }: TurnUsage): string {
+export function chargeOf({ inputTokens, outputTokens, cost }: TurnUsage): string {
   return `${inputTokens + outputTokens} tokens and a cost of ${Number(cost?.amount ?? 0).toFixed(6)}`;
 }

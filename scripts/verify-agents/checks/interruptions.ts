@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import type { Turn } from "../../../clients/typescript/src/index.ts";
 import type { Step } from "../model/scripted-model.ts";
-import { completionOf, type ScriptedSession, wasSent } from "../rig/scripted-session.ts";
+import { completionOf, type PromptOptions, type ScriptedSession, wasSent } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
 
 /**
@@ -13,6 +13,7 @@ import type { Checks } from "./check.ts";
  * a command that is stopped at once, but not one that has run for a while.
  */
 const HELD_SCRIPT = "exec 9>lock; flock 9; sleep 1; touch began; until [ -e released ]; do sleep 0.1; done; touch finished\n";
+export const HELD: Step = { run: "sh held.sh" };
 const POLL_MS = 50;
 /** Time for guidance to interrupt a command. No event reports that an agent has left a command running. */
 const GUIDANCE_MS = 15_000;
@@ -34,7 +35,7 @@ export const INTERRUPTION_CHECKS: Checks = {
 
   async "guidance outlives kill -9"(session, rig) {
     // The second command keeps the turn of Claude Code open, which moves the first one to the background.
-    const turn = await beginHeldCommand(session, { run: "sh held.sh" });
+    const turn = await beginHeldCommand(session, [HELD, HELD]);
     await session.joined.steer("Also use PAPAYA");
     await rig.restart("SIGKILL");
     await session.joined.steer("Also use GUAVA");
@@ -55,7 +56,7 @@ export const INTERRUPTION_CHECKS: Checks = {
 
   async "stop after guidance ends the command"(session) {
     // Claude Code moves its command to the background when guidance arrives, and continues with the next step.
-    const turn = await beginHeldCommand(session, { run: "sleep 60" });
+    const turn = await beginHeldCommand(session, [HELD, { run: "sleep 60" }]);
     await session.joined.steer("Also use PAPAYA");
     await sleep(BACKGROUND_MS);
     await session.joined.stop();
@@ -64,17 +65,21 @@ export const INTERRUPTION_CHECKS: Checks = {
   },
 
   async "a turn outlives kill -9"(session, rig) {
-    const turn = await beginHeldCommand(session, { say: "Survived." });
+    const turn = await beginHeldCommand(session, [HELD, { say: "Survived." }]);
     await rig.restart("SIGKILL");
     assert(await releaseCommand(session), "The command was killed.");
     assert.match((await completionOf(turn)).end.finalText, /Survived\./);
   },
 };
 
-/** Starts a turn with a command that runs until it is released, and waits until the command runs. */
-async function beginHeldCommand(session: ScriptedSession, ...laterSteps: Step[]): Promise<Turn> {
+/** Starts a turn whose steps include `HELD`, and waits until that command runs. */
+export async function beginHeldCommand(
+  session: ScriptedSession,
+  steps: readonly Step[] = [HELD],
+  options: PromptOptions = {},
+): Promise<Turn> {
   await writeFile(session.path("held.sh"), HELD_SCRIPT);
-  const turn = await session.begin([{ run: "sh held.sh" }, ...laterSteps]);
+  const turn = await session.begin(steps, options);
   while (!session.has("began")) {
     const end = await Promise.race([turn.ended, sleep(POLL_MS)]);
     assert(end === undefined, `The turn ended before its command began: ${JSON.stringify(end)}`);
@@ -83,7 +88,7 @@ async function beginHeldCommand(session: ScriptedSession, ...laterSteps: Step[])
 }
 
 /** Releases the command and waits until it has exited. Returns false if it had been killed. */
-async function releaseCommand(session: ScriptedSession): Promise<boolean> {
+export async function releaseCommand(session: ScriptedSession): Promise<boolean> {
   await writeFile(session.path("released"), "");
   await promisify(execFile)("flock", [session.path("lock"), "true"]);
   return session.has("finished");

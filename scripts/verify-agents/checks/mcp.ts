@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { GatewayError, type McpServerConfig, RestClient } from "../../../clients/typescript/src/index.ts";
+import { GatewayError, type McpServerConfig } from "../../../clients/typescript/src/index.ts";
 import { REVEAL_PROGRAM, revealed, serveReveal } from "../../../server/agents/mcp/testing/reveal-server.ts";
 import type { Rig } from "../rig/rig.ts";
 import { type ScriptedSession, wasSent } from "../rig/scripted-session.ts";
@@ -34,8 +34,8 @@ export const MCP_CHECKS: Checks = {
   },
 };
 
-function add({ id: sessionId }: ScriptedSession, { gateway }: Rig, name: string, body: McpServerConfig): Promise<unknown> {
-  return new RestClient({ url: gateway.url }).sessionMcpServers.write({ sessionId, name, body });
+function add({ id: sessionId }: ScriptedSession, { rest }: Rig, name: string, body: McpServerConfig): Promise<unknown> {
+  return rest.sessionMcpServers.write({ sessionId, name, body });
 }
 
 /** Runs a turn that calls the tool of each server, and asserts that the model receives the results. */

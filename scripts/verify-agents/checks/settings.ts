@@ -63,7 +63,7 @@ async function assertKeepsSettings(session: ScriptedSession, rig: Rig, disturb: 
 }
 
 /** Names the mode and the model that users see, and the model that the turn has used. */
-function describeSettings(session: ScriptedSession, { requests }: CompletedTurn): string {
+export function describeSettings(session: ScriptedSession, { requests }: CompletedTurn): string {
   return JSON.stringify({ mode: modeOf(session), model: modelOption(session.settings)?.value, usedModel: requests.at(-1)?.model });
 }
 
@@ -71,7 +71,7 @@ function modeOf({ settings: { modes, options } }: ScriptedSession): unknown {
   return modes?.currentModeId ?? options.find(({ optionId }) => optionId === "mode")?.value;
 }
 
-function modelOption({ options }: Settings): SessionOption | undefined {
+export function modelOption({ options }: Settings): SessionOption | undefined {
   return options.find(({ optionId }) => optionId === "model");
 }
 

@@ -7,7 +7,7 @@ import type { Checks } from "./check.ts";
 export const PNG = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==";
 /** Prefix of every PNG image in base64. Agents may encode an image again. */
 const PNG_SIGNATURE = "iVBORw0KGgo";
-const SPREADSHEET = {
+export const SPREADSHEET = {
   name: "budget.xlsx",
   mimeType: "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
   data: btoa("PK\x03\x04\0\0 cells"),

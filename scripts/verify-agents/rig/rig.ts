@@ -93,15 +93,20 @@ export class Rig {
     return session;
   }
 
+  /** A mode that asks for permission, if the agent's default mode does not. */
+  get askingMode(): string | undefined {
+    return this.#setup.askingMode;
+  }
+
   /** Creates a session with values that a function chooses among the settings on offer. */
   async createSessionWith(choose: (offered: AgentSettings) => SettingValues): Promise<ScriptedSession> {
     const agentType = this.#agent;
-    const { body } = await new RestClient({ url: this.gateway.url }).agents.settings({ agentType });
+    const { body } = await this.rest.agents.settings({ agentType });
     return this.#join((await this.client.createSession({ agentType, settings: choose(body) })).session.id);
   }
 
   async fork({ id }: ScriptedSession): Promise<ScriptedSession> {
-    const fork = await new RestClient({ url: this.gateway.url }).sessions.fork({ sessionId: id, body: {} });
+    const fork = await this.rest.sessions.fork({ sessionId: id, body: {} });
     return this.#join(fork.body.id);
   }
 

@@ -1,0 +1,36 @@
+import assert from "node:assert/strict";
+import { completionOf, wasSent } from "../rig/scripted-session.ts";
+import type { Checks } from "./check.ts";
+import { chargeOf } from "./history.ts";
+import { beginHeldCommand, HELD, releaseCommand } from "./interruptions.ts";
+import { describeSettings, modelOption } from "./settings.ts";
+import { SPREADSHEET } from "./turns.ts";
+
+/** Checks that combine the others in one session. */
+export const JOURNEY_CHECKS: Checks = {
+  async "settings, output and cost of a steered turn with a spreadsheet outlive a restart"(_, rig) {
+    const session = await rig.createSessionWith((offered) => {
+      const option = modelOption(offered);
+      const model = option?.choices?.findLast(({ value }) => value !== option.value)?.value ?? "";
+      return { ...(rig.askingMode === undefined ? {} : { modeId: rig.askingMode }), options: { model } };
+    });
+    await session.run();
+    const before = await session.run();
+    const settings = describeSettings(session, before);
+
+    const steps = [{ run: `grep -a -o cells attachments/${SPREADSHEET.name} | tr a-z A-Z` }, HELD];
+    const turn = await beginHeldCommand(session, steps, { attachments: [SPREADSHEET] });
+    await session.joined.steer("Also use PAPAYA");
+    assert(await releaseCommand(session), "The command was cancelled.");
+    const { end } = await completionOf(turn);
+    await rig.restart("SIGTERM");
+
+    const stored = await Array.fromAsync(rig.rest.sessions.events({ sessionId: session.id }));
+    assert(JSON.stringify(stored).includes("CELLS"), "The output of the command that read the spreadsheet is lost.");
+    assert(JSON.stringify(stored).includes(JSON.stringify(end.usage)), "The usage of the turn is lost.");
+    const after = await session.run();
+    assert(wasSent(after, "PAPAYA") && wasSent(after, "CELLS"), "The model lacks the guidance or the output.");
+    assert.equal(describeSettings(session, after), settings);
+    assert.equal(chargeOf(after.end.usage), chargeOf(before.end.usage));
+  },
+};
