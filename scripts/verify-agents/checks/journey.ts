@@ -23,6 +23,8 @@ export const JOURNEY_CHECKS: Checks = {
     await session.joined.steer("Also use PAPAYA");
     assert(await releaseCommand(session), "The command was cancelled.");
     const { end } = await completionOf(turn);
+    // Claude Code spends a request on the end of a background command, which the turn after the restart would include.
+    await session.run();
     await rig.restart("SIGTERM");
 
     const stored = await Array.fromAsync(rig.rest.sessions.events({ sessionId: session.id }));
