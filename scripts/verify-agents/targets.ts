@@ -3,7 +3,7 @@ import { SHORT_SCENARIO } from "./checks/short-scenario.ts";
 import { LLAMA_CHECKS } from "./llama/checks.ts";
 import { AGENT_NAMES } from "./rig/agents.ts";
 
-/** What can be checked: the agent programs, and the model agent with llama.cpp. */
+/** The agent programs, and the model agent with llama.cpp. */
 export const TARGETS = [...AGENT_NAMES, "llama.cpp"] as const;
 export type Target = (typeof TARGETS)[number];
 

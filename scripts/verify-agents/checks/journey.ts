@@ -27,9 +27,10 @@ export const JOURNEY_CHECKS: Checks = {
     await session.run();
     await rig.restart("SIGTERM");
 
-    const stored = await Array.fromAsync(rig.rest.sessions.events({ sessionId: session.id }));
-    assert(JSON.stringify(stored).includes("CELLS"), "The output of the command that read the spreadsheet is lost.");
-    assert(JSON.stringify(stored).includes(JSON.stringify(end.usage)), "The usage of the turn is lost.");
+    let stored = "";
+    for await (const event of rig.rest.sessions.events({ sessionId: session.id })) stored += JSON.stringify(event);
+    assert(stored.includes("CELLS"), "The output of the command that read the spreadsheet is lost.");
+    assert(stored.includes(JSON.stringify(end.usage)), "The usage of the turn is lost.");
     const after = await session.run();
     assert(wasSent(after, "PAPAYA") && wasSent(after, "CELLS"), "The model lacks the guidance or the output.");
     assert.equal(describeSettings(session, after), settings);
