@@ -768,12 +768,14 @@ export interface AgentSignInsStartInput {
 export type AgentSignInsStartResult = { status: 202; body: AgentSignIn };
 
 export interface AgentSignInsReadInput {
+  /** ID of the sign-in. */
   signInId: Uuid;
 }
 
 export type AgentSignInsReadResult = { status: 200; body: AgentSignIn };
 
 export interface AgentSignInsSendCodeInput {
+  /** ID of the sign-in. */
   signInId: Uuid;
   body: AgentSignInCode;
 }
@@ -781,6 +783,7 @@ export interface AgentSignInsSendCodeInput {
 export type AgentSignInsSendCodeResult = { status: 200; body: AgentSignIn };
 
 export interface AgentSignInsCancelInput {
+  /** ID of the sign-in. */
   signInId: Uuid;
 }
 

@@ -7071,7 +7071,7 @@ return errors === 0;
 }
 
 export const AgentSignInsRead_path = validate88;
-const schema156 = {"type":"object","properties":{"signInId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["signInId"],"$id":"spec://export/AgentSignInsRead_path"};
+const schema156 = {"type":"object","properties":{"signInId":{"description":"ID of the sign-in.","$ref":"spec://protocol/#/$defs/Uuid"}},"required":["signInId"],"$id":"spec://export/AgentSignInsRead_path"};
 const schema157 = {"description":"UUID in its text form with hyphens.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate88(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -7135,7 +7135,7 @@ return errors === 0;
 }
 
 export const AgentSignInsSendCode_path = validate89;
-const schema158 = {"type":"object","properties":{"signInId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["signInId"],"$id":"spec://export/AgentSignInsSendCode_path"};
+const schema158 = {"type":"object","properties":{"signInId":{"description":"ID of the sign-in.","$ref":"spec://protocol/#/$defs/Uuid"}},"required":["signInId"],"$id":"spec://export/AgentSignInsSendCode_path"};
 
 function validate89(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AgentSignInsSendCode_path" */;
@@ -7198,7 +7198,7 @@ return errors === 0;
 }
 
 export const AgentSignInsCancel_path = validate90;
-const schema160 = {"type":"object","properties":{"signInId":{"$ref":"spec://protocol/#/$defs/Uuid"}},"required":["signInId"],"$id":"spec://export/AgentSignInsCancel_path"};
+const schema160 = {"type":"object","properties":{"signInId":{"description":"ID of the sign-in.","$ref":"spec://protocol/#/$defs/Uuid"}},"required":["signInId"],"$id":"spec://export/AgentSignInsCancel_path"};
 
 function validate90(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AgentSignInsCancel_path" */;

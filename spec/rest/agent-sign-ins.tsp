@@ -13,9 +13,16 @@ model AgentSignInMethod {
   name: string;
 }
 
+alias AgentSignInPath = {
+  /** ID of the sign-in. */
+  @path signInId: Uuid;
+};
+
 /** A sign-in of an agent's program at its provider. */
 model AgentSignIn {
+  /** ID of the sign-in. */
   id: Uuid;
+
   agentType: AgentType;
 
   /** Progress of the sign-in: `starting` until the agent has a link, `waiting` until a person has used it. The other states are final. */
@@ -80,19 +87,19 @@ interface AgentSignIns {
   @route("/{signInId}")
   @forOperators
   @raises(ErrorCode.NOT_FOUND)
-  read(@path signInId: Uuid): AgentSignIn | Problem;
+  read(...AgentSignInPath): AgentSignIn | Problem;
 
   /** Passes a code to the agent. Fails with `CONFLICT` unless `needsCode` is true. */
   @post
   @route("/{signInId}/code")
   @forOperators
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
-  sendCode(@path signInId: Uuid, @body body: AgentSignInCode): AgentSignIn | Problem;
+  sendCode(...AgentSignInPath, @body body: AgentSignInCode): AgentSignIn | Problem;
 
   /** Cancels a sign-in, and ends the agent's program. A sign-in that has ended stays unchanged. */
   @post
   @route("/{signInId}/cancel")
   @forOperators
   @raises(ErrorCode.NOT_FOUND)
-  cancel(@path signInId: Uuid): AgentSignIn | Problem;
+  cancel(...AgentSignInPath): AgentSignIn | Problem;
 }

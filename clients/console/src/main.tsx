@@ -53,7 +53,13 @@ const stop = client.on("state", async ({ state }) => {
   loadGithub().catch(() => undefined);
   await new Promise((resolve) => setTimeout(resolve, LATER_MS));
   // These open without a connection, too.
-  Promise.all([loadDialogs(), loadNotifications(), import("./files/changes.tsx"), import("./files/file-page.tsx")]).catch(() => undefined);
+  Promise.all([
+    loadDialogs(),
+    loadNotifications(),
+    import("./files/changes.tsx"),
+    import("./files/file-page.tsx"),
+    import("./requests/question-form.tsx"),
+  ]).catch(() => undefined);
   followInbox().catch(() => undefined);
   const { syncPreferences } = await import("./gateway/preferences-sync.ts");
   // Without the configuration store the preferences stay in this browser.

@@ -6,7 +6,7 @@ import type { McpServerConfig, McpServer as McpServerView, McpTransport } from "
 /* Pure functions on the configuration of an MCP server. */
 
 const SERVER_NAME = new RegExp(SCALARS.McpServerName.pattern);
-const VARIABLE_NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;
+const VARIABLE_NAME = new RegExp(SCALARS.CredentialName.pattern);
 
 /** A mistake in the configuration of MCP servers. */
 export interface McpProblem {

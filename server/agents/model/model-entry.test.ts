@@ -39,7 +39,7 @@ test("headers are secret by their field or their name, also without their scheme
 });
 
 test("each model has its own context and efforts, and keeps the chosen effort only if it supports it", async () => {
-  const choices = modelsOf(entry({ models: [{ model: "large", contextTokens: 9000 }, { model: "plain" }] }));
+  const choices = modelsOf(entry({ models: [{ model: "large", contextTokens: 3000 }, { model: "plain" }] }));
   const selection = await ModelSelection.create({
     choices,
     endpoint: endpointOf(entry({}), () => null),
@@ -48,7 +48,7 @@ test("each model has its own context and efforts, and keeps the chosen effort on
   await selection.set("reasoning_effort", "low");
   expect(selection.current).toMatchObject({ contextTokens: 4096, endpoint: { model: "m", reasoningEffort: "low" } });
   await selection.set("model", "large");
-  expect(selection.current).toMatchObject({ contextTokens: 9000, endpoint: { model: "large", reasoningEffort: "low" } });
+  expect(selection.current).toMatchObject({ contextTokens: 3000, endpoint: { model: "large", reasoningEffort: "low" } });
   await selection.set("model", "plain");
   expect(selection.current.endpoint.reasoningEffort).toBeUndefined();
   expect(selection.options.map(({ optionId }) => optionId)).toEqual(["model"]);

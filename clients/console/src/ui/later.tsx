@@ -1,4 +1,5 @@
 import type { FunctionComponent, JSX } from "preact";
+import { useState } from "preact/hooks";
 import { text } from "../texts/en.ts";
 import { Skeleton } from "./status.tsx";
 import { useLoaded } from "./use-loaded.ts";
@@ -22,4 +23,17 @@ export function Later<Properties extends object>({ load, properties }: LaterProp
       </button>
     </div>
   );
+}
+
+/** Returns a component whose code is loaded when it is first shown. Only its first instances show a placeholder. */
+export function later<Properties extends object>(load: () => Promise<FunctionComponent<Properties>>): FunctionComponent<Properties> {
+  let loaded: FunctionComponent<Properties> | undefined;
+  const loadAndKeep = async () => {
+    loaded = await load();
+    return loaded;
+  };
+  return function Loaded(properties) {
+    const [Component] = useState(() => loaded);
+    return Component === undefined ? <Later load={loadAndKeep} properties={properties} /> : <Component {...properties} />;
+  };
 }

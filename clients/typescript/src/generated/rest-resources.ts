@@ -690,15 +690,18 @@ export interface AgentSignInsStartParams {
 }
 
 export interface AgentSignInsReadParams {
+  /** ID of the sign-in. */
   readonly signInId: Uuid;
 }
 
 export interface AgentSignInsSendCodeParams {
+  /** ID of the sign-in. */
   readonly signInId: Uuid;
   readonly body: AgentSignInCode;
 }
 
 export interface AgentSignInsCancelParams {
+  /** ID of the sign-in. */
   readonly signInId: Uuid;
 }
 

@@ -270,6 +270,7 @@ export interface AgentSettingsPatch {
 
 /** A sign-in of an agent's program at its provider. */
 export interface AgentSignIn {
+  /** ID of the sign-in. */
   id: Uuid;
   agentType: AgentType;
   /** Progress of the sign-in: `starting` until the agent has a link, `waiting` until a person has used it. The other states are final. */

@@ -2483,6 +2483,10 @@ class AgentSignInsOperations:
         """Returns a sign-in. Fails with `NOT_FOUND` once its gateway has ended, and some minutes after `expiresAt`.
 
         `GET /api/v1/agent-sign-ins/{signInId}`.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
         """
         request = Request(
             "GET",
@@ -2507,6 +2511,7 @@ class AgentSignInsOperations:
 
         Arguments:
 
+        - sign_in_id: ID of the sign-in.
         - code: The code that the linked page shows.
         """
         request = Request(
@@ -2531,6 +2536,10 @@ class AgentSignInsOperations:
         """Cancels a sign-in, and ends the agent's program. A sign-in that has ended stays unchanged.
 
         `POST /api/v1/agent-sign-ins/{signInId}/cancel`.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
         """
         request = Request(
             "POST",

@@ -856,6 +856,7 @@ class AgentSignIn(TypedDict):
     """A sign-in of an agent's program at its provider."""
 
     id: Uuid
+    """ID of the sign-in."""
     agentType: AgentType
     status: Literal["starting", "waiting", "complete", "failed", "cancelled"]
     """Progress of the sign-in: `starting` until the agent has a link, `waiting` until a person has used it. The other states are final."""
