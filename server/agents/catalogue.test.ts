@@ -34,10 +34,6 @@ test("a key in the environment gives an assistant, which new sessions use; the f
   expect(assistantFor({})).toBeNull();
   expect(assistantFor({ OPENAI_API_KEY: "" })).toBeNull();
   expect(assistantFor({ OPENAI_API_KEY: "o" })).toMatchObject({ api: "openai-responses", apiKey: "OPENAI_API_KEY" });
-  expect(assistantFor({ GEMINI_API_KEY: "g", OPENROUTER_API_KEY: "r" })).toMatchObject({ api: "gemini", apiKey: "GEMINI_API_KEY" });
-  expect(assistantFor({ AZURE_OPENAI_API_KEY: "z" })).toBeNull();
-  const azure = { AZURE_OPENAI_API_KEY: "z", AZURE_OPENAI_ENDPOINT: "https://a.example/", ASSISTANT_MODEL: "mine" };
-  expect(assistantFor(azure)).toMatchObject({ api: "azure", url: "https://a.example/", model: "mine" });
   const assistant = assistantFor({ OPENAI_API_KEY: "o", ANTHROPIC_API_KEY: "a" });
   expect(assistant).toMatchObject({ api: "anthropic", apiKey: "ANTHROPIC_API_KEY" });
   const catalogue = new AgentCatalogue(assistant === null ? {} : { assistant });

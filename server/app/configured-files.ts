@@ -6,9 +6,11 @@ import type { Logger } from "../core/observability/logger.ts";
 /**
  * Returns the agents of `AGENTS_FILE`. Without it, a provider's key in the environment is sufficient for an agent.
  *
- * @param log receives a warning for each unknown field
+ * @param log receives a warning for each unknown field, and for an unused `OPENAI_BASE_URL`
  */
-export async function configuredAgents({ agentsFile, podium, assistant: model }: Config, log?: Pick<Logger, "warn">): Promise<AgentsFile> {
+export async function configuredAgents(config: Config, log?: Pick<Logger, "warn">): Promise<AgentsFile> {
+  const { agentsFile, podium, assistant: model, ignoresBaseUrl } = config;
+  if (ignoresBaseUrl) log?.warn({}, "OPENAI_BASE_URL is ignored without ASSISTANT_PROVIDER=openai");
   if (agentsFile === null) return model === null ? {} : { [ASSISTANT]: assistant(model) };
   const { readAgentsFile } = await import("../agents/agents-file.ts");
   const agents = await readAgentsFile(agentsFile);

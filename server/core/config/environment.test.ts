@@ -81,6 +81,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     roomsFile: null,
     assistant: null,
     ollamaUrl: null,
+    ignoresBaseUrl: false,
     embedding: null,
     encryptionKeys: [],
     integrationNetworks: ["127.0.0.0/8", "::1"],

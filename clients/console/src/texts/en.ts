@@ -56,7 +56,7 @@ export const text = {
   exampleTasks: ["Write a program that greets people", "/plan a program for a party", "/hello Grace Hopper"],
   modelTasks: ["Write a program that greets people", "Explain the files in this workspace", "Write tests for a function that I paste"],
   onlyDemos:
-    "These agents only play a demonstration. Start the gateway with ANTHROPIC_API_KEY, OPENAI_API_KEY, GEMINI_API_KEY or OLLAMA_HOST to work with a language model.",
+    "These agents only play a demonstration. Start the gateway with ANTHROPIC_API_KEY, OPENAI_API_KEY or OLLAMA_HOST to work with a language model.",
   agentIsReady: (title: string, description: string) => `${title} is ready. ${description}`,
 
   // Text field

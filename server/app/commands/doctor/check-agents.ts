@@ -4,6 +4,7 @@ import { readAgentsFile } from "../../../agents/agents-file.ts";
 import { ASSISTANT, assistantFor } from "../../../agents/default-assistant.ts";
 import { secretNames } from "../../../agents/secret-variables.ts";
 import { describeUnknownField, unknownFieldsOf } from "../../../agents/unknown-fields.ts";
+import { readAssistant } from "../../../core/config/assistant.ts";
 import { ConfigError } from "../../../core/config/environment.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import type { Finding } from "./finding.ts";
@@ -12,10 +13,10 @@ import type { Finding } from "./finding.ts";
 export async function checkAgents(file: string | null, env: Env): Promise<Finding[]> {
   if (file === null) {
     const assistant = assistantFor(env);
-    if (assistant !== null) return checkModel(ASSISTANT, assistant, env);
+    if (assistant !== null) return [...checkModel(ASSISTANT, assistant, env), ...checkBaseUrl(env)];
     const message = "Only the built-in demo agents are available.";
     const remedy =
-      "Set ANTHROPIC_API_KEY, OPENAI_API_KEY or GEMINI_API_KEY for an assistant. docs/guides/agents.md shows how to add Claude, Codex, Gemini and others.";
+      "Set ANTHROPIC_API_KEY, OPENAI_API_KEY or ASSISTANT_PROVIDER for an assistant. docs/guides/agents.md shows how to add Claude, Codex, Gemini and others.";
     return [{ check: "agents", status: "ok", message, remedy }];
   }
   let agents: Record<string, AgentConfig>;
@@ -62,6 +63,12 @@ function checkModel(name: string, agent: EnsembleAgent, env: Env): Finding[] {
   if (missing === undefined) return [{ check: "agents", status: "ok", message: `${name} uses the model ${agent.model}.` }];
   const message = `${name} starts only for tenants with the credential ${missing}: the variable of this name is not set.`;
   return [{ check: "agents", status: "warning", message, remedy: "Set it in the gateway's environment, or store the credential." }];
+}
+
+function checkBaseUrl(env: Env): Finding[] {
+  if (!readAssistant(env, []).ignoresBaseUrl) return [];
+  const message = `${ASSISTANT} sends its requests and OPENAI_API_KEY to OpenAI, although OPENAI_BASE_URL is set.`;
+  return [{ check: "agents", status: "warning", message, remedy: "Set ASSISTANT_PROVIDER=openai to use that address." }];
 }
 
 function checkOnPodium(name: string, env: Env): Finding[] {
