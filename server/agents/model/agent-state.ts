@@ -10,6 +10,8 @@ const State = z.object({
   rejected: z
     .object({ model: z.string(), images: z.int(), unansweredImages: z.int(), unanswered: z.int(), reasoning: z.int().optional() })
     .optional(),
+  /** Name of a model whose endpoint has failed without a clear reason, and then accepted the conversation with an omission. */
+  suspected: z.string().optional(),
 });
 
 type StateFields = z.output<typeof State>;

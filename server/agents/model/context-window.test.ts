@@ -22,6 +22,7 @@ async function windowOf(messages: readonly ModelMessage[], answer: () => Promise
   const { context, notes } = await testContext();
   const state = await AgentState.load(context);
   const asked: string[] = [];
+  const notices: string[] = [];
   const turns = new Map(messages.filter(({ role }) => role === "user").map((message, index) => [message, (index + 1) * 10]));
   const ask = async (prompt: string) => {
     asked.push(prompt);
@@ -29,10 +30,10 @@ async function windowOf(messages: readonly ModelMessage[], answer: () => Promise
   };
   const window = new ContextWindow(
     { messages, turns },
-    { contextTokens: CONTEXT, fixedUnits: 0, state, ask, compacted: () => undefined, warn: context.warn },
+    { contextTokens: CONTEXT, fixedUnits: 0, state, ask, compacted: (_, { title }) => notices.push(title), warn: context.warn },
   );
   const compact = (isTooLong = false) => window.fit(messages, new AbortController().signal, isTooLong);
-  return { window, state, asked, notes, compact };
+  return { window, state, asked, notes, notices, compact };
 }
 
 test("messages stay as they are up to 70 % of the context", async () => {
@@ -47,8 +48,9 @@ test("messages stay as they are up to 70 % of the context", async () => {
 test("first, old results of tools are shortened, but not those of the latest answers", async () => {
   const old = "x".repeat(FULL * 0.6);
   const messages = [user("Go"), ...step("a", old), ...step("b", "b"), ...step("c", "c"), ...step("d", "y".repeat(FULL * 0.2))];
-  const { asked, compact } = await windowOf(messages);
+  const { asked, notices, compact } = await windowOf(messages);
   const compacted = await compact();
+  expect(notices).toEqual(["Old results of tools were shortened."]);
   expect(asked).toEqual([]);
   expect(compacted).toHaveLength(messages.length);
   expect(JSON.stringify(compacted[2])).toContain("shortened. Call the tool again");
@@ -85,11 +87,12 @@ test("a context that is smaller than configured is compacted when the endpoint s
 });
 
 test("without a summary, the start of the conversation is left out", async () => {
-  const { notes, compact } = await windowOf([user("x".repeat(FULL)), said("y"), user("z")], async () => {
+  const { notes, notices, compact } = await windowOf([user("x".repeat(FULL)), said("y"), user("z")], async () => {
     throw new Error("down");
   });
   expect(await compact()).toEqual([{ role: "user", content: expect.stringContaining("was left out") }, said("y"), user("z")]);
   expect(notes).toHaveLength(1);
+  expect(notices).toEqual([expect.stringContaining("wrote no summary")]);
 });
 
 test("any split leaves each result with its call", () => {

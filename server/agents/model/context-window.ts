@@ -19,6 +19,14 @@ what was done and found out, names of files and commands that matter, and what i
 const SUMMARY = "Summary of the conversation so far:";
 const NO_SUMMARY = "The start of the conversation was left out, because it was too long.";
 
+const REASON = "The model's context was nearly full. The session's log keeps everything.";
+/** Notices for users, by the way in which a conversation was compacted. */
+const NOTICES = {
+  shortened: { severity: "info", title: "Old results of tools were shortened.", description: REASON },
+  summarized: { severity: "info", title: "Older messages were replaced by a summary.", description: REASON },
+  omitted: { severity: "warning", title: "Older messages were omitted, because the model wrote no summary.", description: REASON },
+} as const;
+
 export interface ContextWindowOptions {
   /** Number of tokens that the model can read. */
   readonly contextTokens: number;
@@ -29,8 +37,8 @@ export interface ContextWindowOptions {
   readonly state: AgentState;
   /** Asks the model, without tools. */
   readonly ask: (prompt: string, signal: AbortSignal) => Promise<string>;
-  /** Receives the conversation whenever it was changed to fit. */
-  readonly compacted: (conversation: Transcript) => void;
+  /** Receives the conversation whenever it was changed to fit, and a notice about the change. */
+  readonly compacted: (conversation: Transcript, notice: (typeof NOTICES)[keyof typeof NOTICES]) => void;
   readonly warn: AgentContext["warn"];
 }
 
@@ -75,7 +83,8 @@ export class ContextWindow {
     const fitting = unitsOf(shortened) <= goal ? shortened : await this.#summarize(shortened, actual, signal);
     this.#rejectIfCut(fitting);
     if (fitting.every((message, index) => message === messages[index])) return messages;
-    this.#options.compacted({ messages: fitting, turns: this.#turns });
+    const summaryNotice = this.#summary?.content === NO_SUMMARY ? NOTICES.omitted : NOTICES.summarized;
+    this.#options.compacted({ messages: fitting, turns: this.#turns }, fitting === shortened ? NOTICES.shortened : summaryNotice);
     return fitting;
   }
 

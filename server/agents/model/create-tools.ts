@@ -8,7 +8,7 @@ import type { AgentContext } from "../runtime/agent-runtime.ts";
 import type { AgentState } from "./agent-state.ts";
 import { McpTools } from "./mcp/mcp-tools.ts";
 import type { ToolSet } from "./tool-set.ts";
-import { AgentTools, type ToolSource } from "./tools/agent-tools.ts";
+import { AgentTools, type AgentToolsOptions, type ToolSource } from "./tools/agent-tools.ts";
 import { commandTool } from "./tools/command-tool.ts";
 import { fileTools } from "./tools/file-tools.ts";
 import { AgentModes } from "./tools/modes.ts";
@@ -16,21 +16,16 @@ import { Permissions } from "./tools/permissions.ts";
 import type { Tool } from "./tools/tool.ts";
 import { WorkspaceFiles } from "./tools/workspace-files.ts";
 
-/** Longest result of a tool, in UTF-16 units. Much longer ones distract a model more than they help. */
-const MAX_RESULT_UNITS = 64_000;
-
 /** A group of tools that a catalogue entry can select. */
 export type ToolGroup = NonNullable<EnsembleAgent["tools"]>[number];
 
 export const TOOL_GROUPS: readonly ToolGroup[] = ["files", "run", "mcp"];
 
-export interface CreateToolsOptions {
+export interface CreateToolsOptions extends Pick<AgentToolsOptions, "contextTokens"> {
   readonly context: AgentContext;
   /** Real path of the workspace. */
   readonly root: string;
   readonly groups: readonly ToolGroup[];
-  /** Number of tokens that the model can read. Results are a small part of that. */
-  readonly contextTokens: number;
   readonly state: AgentState;
 }
 
@@ -44,23 +39,22 @@ export interface CreatedTools {
 /** Creates the tools of a model agent, and its modes. */
 export function createTools({ context, root, groups, contextTokens, state }: CreateToolsOptions): CreatedTools {
   const modes = new AgentModes();
-  const resultUnits = Math.min(MAX_RESULT_UNITS, Math.floor(contextTokens / 2));
   const { host, warn, provisions, keepFile } = context;
   const servers = serversOf(context);
   const mcpFailures: McpFailure[] = [];
   const sources: ToolSource[] = [];
-  if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host), resultUnits)));
+  if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host))));
   const agentId = randomUUID();
   const environment = markEnvironment({ ...minimalEnvironment(process.env), ...provisions.environment }, agentId);
-  if (groups.includes("run")) sources.push(fixed([commandTool({ root, host, environment, warn, resultUnits })]));
+  if (groups.includes("run")) sources.push(fixed([commandTool({ root, host, environment, warn })]));
   if (groups.includes("mcp") && servers.length > 0) {
     const { networks = [] } = provisions;
     const onFailure = (failure: McpFailure) => void mcpFailures.push(failure);
-    sources.push(new McpTools({ servers, root, environment, networks, keepFile, warn, onFailure, resultUnits }));
+    sources.push(new McpTools({ servers, root, environment, networks, keepFile, warn, onFailure }));
   }
   // Processes can leave the group in which they were started.
   sources.push({ tools: async () => [], close: () => killStrays(agentId) });
-  return { tools: new AgentTools({ sources, permissions: new Permissions(state, modes), warn }), modes, mcpFailures };
+  return { tools: new AgentTools({ sources, permissions: new Permissions(state, modes), contextTokens, warn }), modes, mcpFailures };
 }
 
 function fixed(tools: readonly Tool[]): ToolSource {

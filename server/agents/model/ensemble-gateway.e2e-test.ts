@@ -137,6 +137,52 @@ test("rejected content fails only its own turn, and does not open the circuit br
   expect(endpoint.requests).toHaveLength(before + 1);
 });
 
+test("images return to the model after a failure that only happened to end without them", async () => {
+  const image = { name: "a.png", mimeType: "image/png", data: "cGljdHVyZQ==" };
+  let failures = 0;
+  const endpoint = await startEndpoint("openai", () =>
+    failures-- > 0 ? { status: 500, headers: { "retry-after": "0" } } : { steps: [{ text: "Hello" }] },
+  );
+  const { client, sessionId } = await stage(endpoint.url);
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "What is this?", attachments: [image] }, "ack");
+  await client.turnEnd(turnId);
+  for (const count of [3, 0, 3, 0]) {
+    failures = count;
+    expect(await client.runTurn(sessionId, "And?")).toMatchObject({ finalText: "Hello" });
+    expect(JSON.stringify(endpoint.requests.at(-1)?.body).includes(image.data)).toBe(count === 0);
+  }
+  const notice = { severity: "warning", description: expect.stringContaining("omitted: images.") };
+  expect(client.eventsOf(sessionId).filter(({ type }) => type === "agent.notice")).toMatchObject([notice, notice]);
+});
+
+test("a prompt that exceeds the context is sent once, to the only model, which the session has named", async () => {
+  const message = "request (5140 tokens) exceeds the available context size (4096 tokens), try increasing it";
+  const body = (code: number) => JSON.stringify({ error: { code, message, type: "exceed_context_size_error" } });
+  const replies: Reply[] = [{ status: 400, body: body(400) }, { status: 500, body: body(500) }, { steps: [{ error: message }] }];
+  const endpoint = await startEndpoint("openai", (_, index) => replies[index] ?? {});
+  const { client } = await stage(endpoint.url, { contextTokens: 4_096, tools: [] });
+  for (const index of replies.keys()) {
+    const sessionId = await client.createSession("assistant", { name: "Named", settings: { options: { model: "m" } } });
+    await client.join(sessionId);
+    expect(await client.runTurn(sessionId, "word ".repeat(5_000))).toMatchObject({ message: expect.stringContaining(message) });
+    expect(endpoint.requests).toHaveLength(index + 1);
+  }
+});
+
+test("results of tools are sized for the chosen model", async () => {
+  const read = { call: "x", name: "read_file", input: '{"path":"attachments/a.bin"}' };
+  const endpoint = await startEndpoint("openai", (_, index) => ({ steps: [index % 2 === 0 ? read : { text: "Done." }] }));
+  const { client, sessionId } = await stage(endpoint.url, { contextTokens: 8_000, models: [{ model: "large", contextTokens: 100_000 }] });
+  const text = "A line\n".repeat(1_000);
+  const attachments = [{ name: "a.bin", mimeType: "application/zip", data: Buffer.from(text).toString("base64") }];
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "Read", attachments }, "ack");
+  await client.turnEnd(turnId);
+  expect(endpoint.requests[1]?.body.messages.at(-1).content).toContain("Continue at line");
+  await client.ask({ type: "set_option", sessionId, optionId: "model", value: "large" });
+  await client.runTurn(sessionId, "Again");
+  expect(endpoint.requests[3]?.body.messages.at(-1).content).toBe(text);
+});
+
 test("a turn waits beyond the silence limit, and its next request has the guidance and the text so far", async () => {
   const replies: Reply[] = [
     { status: 429, headers: { "retry-after": "3" }, body: '{"error":{"message":"Slow down."}}' },
@@ -183,6 +229,9 @@ test("a summary waits out an overload, and is made in a later turn if the wait i
   expect(await client.turnEnd(turnId)).toMatchObject({ type: "turn_stopped" });
   expect(await client.runTurn(sessionId, "Works")).toMatchObject({ type: "turn_complete", finalText: "OK" });
   expect(client.eventsOf(sessionId).filter(({ type }) => type === "agent.retrying")).toHaveLength(2);
+  expect(client.eventsOf(sessionId).filter(({ type }) => type === "agent.notice")).toMatchObject([
+    { title: "Older messages were replaced by a summary." },
+  ]);
   const sent = JSON.stringify(endpoint.requests.at(-1)?.body.messages);
   expect(sent).toMatch(/Gist\..*Works/);
   expect(sent).not.toMatch(/Half|word|left out/);

@@ -44,6 +44,8 @@ export class EnsembleInstance implements AgentInstance {
   /** Failures that no turn has reported yet. */
   readonly #mcpFailures: McpFailure[];
   #turn: TurnLoop | null = null;
+  /** Number of tokens that the model of the last turn can read. */
+  #contextTokens: number;
   /** Instructions from `AGENTS.md`, as of the start of the last turn. */
   #repositoryInstructions = "";
   /** Settles when the last turn has ended. */
@@ -56,8 +58,8 @@ export class EnsembleInstance implements AgentInstance {
     this.#options = options;
     const { entry, context, root, state, selection } = options;
     const { tools: groups = TOOL_GROUPS } = entry;
-    const contextTokens = selection.minContextTokens;
-    const { tools, modes, mcpFailures } = createTools({ context, root, groups, contextTokens, state });
+    this.#contextTokens = selection.current.contextTokens;
+    const { tools, modes, mcpFailures } = createTools({ context, root, groups, contextTokens: () => this.#contextTokens, state });
     this.#tools = withoutSecrets(tools, new SecretValues(context.provisions.secrets));
     this.#modes = modes;
     this.#history = new ModelHistory(context, state);
@@ -69,16 +71,16 @@ export class EnsembleInstance implements AgentInstance {
     const { selection, models, context } = this.#options;
     // A turn keeps its model and effort, because signed reasoning is valid only for the model that wrote it.
     const selected = selection.current;
-    const { endpoint, outputTokens, contextTokens } = selected;
+    const { endpoint, outputTokens } = selected;
     const recorder = new TurnRecorder(output.turnId, context);
     const turn = new TurnLoop({
       tools: this.#tools,
       output,
       model: endpoint.model,
-      contextTokens,
+      contextTokens: () => this.#contextTokens,
       record: (record) => recorder.add(record),
       instructionsFor: (call, known, signal) =>
-        this.#readInstructions((files) => folderInstructions(call, known, { files, contextTokens, signal })),
+        this.#readInstructions((files) => folderInstructions(call, known, { files, contextTokens: this.#contextTokens, signal })),
       request: async (part, reader, signal) => {
         const request = { ...part, endpoint, instructions: this.#instructions(), outputTokens };
         // Cancels the turn if its credits do not cover the request.
@@ -130,6 +132,7 @@ export class EnsembleInstance implements AgentInstance {
     const { endpoint } = selected;
     const contextTokens = await Promise.race([selection.contextOf(selected), turn.cancelled]);
     if (contextTokens === null) return { kind: "cancelled" };
+    this.#contextTokens = contextTokens;
     const { conversation, start } = await this.#history.begin(await promptMessage(input, root, output), contextTokens);
     recorder.add(start);
     this.#repositoryInstructions = (await Promise.race([this.#readRepositoryInstructions(turn, contextTokens), turn.cancelled])) ?? "";
@@ -143,7 +146,10 @@ export class EnsembleInstance implements AgentInstance {
       fixedUnits: this.#instructions().length + JSON.stringify(tools).length,
       state,
       ask: (question) => turn.answer(question),
-      compacted: (compacted) => recorder.add({ type: "compaction", ...recordFields(compacted) }),
+      compacted: (compacted, notice) => {
+        recorder.add({ type: "compaction", ...recordFields(compacted) });
+        output.emit({ type: "agent.notice", ...notice });
+      },
       warn: context.warn,
     });
     const outcome = await turn.run(conversation.messages, window, new RejectedContent(state, endpoint.model, conversation.turns));

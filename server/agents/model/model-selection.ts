@@ -77,21 +77,23 @@ export class ModelSelection {
     return smallestContext(choice?.contextTokens, await traitsOf(endpoint, true)) ?? contextTokens;
   }
 
-  /** Smallest known context of the models, in tokens. */
-  get minContextTokens(): number {
-    return Math.min(this.#model.contextTokens, ...this.#options.choices.flatMap(({ contextTokens }) => contextTokens ?? []));
-  }
-
-  /** The options for `settingsChanged`, without those that leave no choice. */
+  /** The options for `settingsChanged`. They include a single model, too, so that a session or a project can name it. */
   get options(): SessionOption[] {
     const { model, reasoningEffort = DEFAULT_EFFORT } = this.current.endpoint;
     const models = this.#options.choices.map(({ model: value, title = value }) => ({ value, name: title }));
     const efforts = this.#effortValues.map((value) => ({ value, name: EFFORT_NAMES[value] }));
+    const effort = {
+      optionId: EFFORT_OPTION,
+      name: "Reasoning effort",
+      category: "thought_level",
+      value: reasoningEffort,
+      choices: efforts,
+    };
     const options = [
       { optionId: MODEL_OPTION, name: "Model", category: "model", value: model, choices: models },
-      { optionId: EFFORT_OPTION, name: "Reasoning effort", category: "thought_level", value: reasoningEffort, choices: efforts },
+      ...(efforts.length > 1 ? [effort] : []),
     ];
-    return options.filter(({ choices }) => choices.length > 1).map((option) => ({ ...option, kind: "select" }));
+    return options.map((option) => ({ ...option, kind: "select" }));
   }
 
   /**

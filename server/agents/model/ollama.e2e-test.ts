@@ -34,6 +34,7 @@ test("no request exceeds the context that Ollama has at the time, whatever the e
   expect(await client.runTurn(sessionId, long)).toMatchObject({ type: "turn_error", message: expect.stringContaining("context has 4096") });
   expect(ollama.requests).toEqual([]);
   expect(await client.runTurn(sessionId, "Hello")).toMatchObject({ finalText: "Done." });
+  expect(client.eventsOf(sessionId)).toContainEqual(expect.objectContaining({ context: expect.objectContaining({ size: 4_096 }) }));
   expect(JSON.stringify(ollama.requests.map(({ body }) => body))).not.toContain(long);
 
   ollama.loaded.clear();

@@ -1,4 +1,5 @@
 import type { ModelMessage } from "ai";
+import type { AgentEvent } from "../runtime/agent-runtime.ts";
 import { asForeign } from "./request-messages.ts";
 
 const NO_IMAGE = "(An image was omitted, because the model's endpoint rejects the conversation with it.)";
@@ -25,6 +26,13 @@ export const OMISSIONS: readonly Omission[] = [
   { images: "all", unanswered: true },
   { images: "all", unanswered: true, reasoning: true },
 ];
+
+/** Returns the notice for users that the model has answered without some content. Pure. */
+export function omissionNotice({ images, unanswered, reasoning }: Omission): AgentEvent {
+  const kinds = [images !== "none" && "images", reasoning && "reasoning", unanswered && "unanswered input"].filter(Boolean);
+  const description = `The model's endpoint did not accept the conversation until the gateway omitted: ${kinds.join(", ")}.`;
+  return { type: "agent.notice", severity: "warning", title: "The model has not received all earlier content.", description };
+}
 
 /** Whether a conversation contains an image. */
 export function hasImages(messages: readonly ModelMessage[]): boolean {

@@ -39,7 +39,18 @@ export class RejectedContent {
     if (omission.images === "unanswered") rejected.unansweredImages = seq;
     if (omission.unanswered) rejected.unanswered = seq;
     if (omission.reasoning) rejected.reasoning = seq + 1;
-    await this.#state.change({ rejected });
+    await this.#state.change({ rejected, suspected: undefined });
+  }
+
+  /** Records an omission after a failure that may have had another cause. It is remembered only if that happens twice in a row. */
+  async suspect(omission: Omission): Promise<void> {
+    if (this.#state.fields.suspected === this.#model) await this.remember(omission);
+    else await this.#state.change({ suspected: this.#model });
+  }
+
+  /** Records that the model has accepted the conversation without a further omission. */
+  async clearSuspicion(): Promise<void> {
+    if (this.#state.fields.suspected !== undefined) await this.#state.change({ suspected: undefined });
   }
 
   get #known() {

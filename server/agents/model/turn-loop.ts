@@ -8,7 +8,7 @@ import { LimitWaits } from "./limit-waits.ts";
 import { ModelError, type PartReader } from "./model-client.ts";
 import { resultMessages, textOf, userMessage } from "./model-messages.ts";
 import type { ModelAnswer, ModelCall, ModelPart, ModelRequest, ModelUsage } from "./model-request.ts";
-import { NO_OMISSION, OMISSIONS, type Omission } from "./omissions.ts";
+import { NO_OMISSION, OMISSIONS, type Omission, omissionNotice } from "./omissions.ts";
 import { PartialAnswer } from "./partial-answer.ts";
 import type { RejectedContent } from "./rejected-content.ts";
 import type { ToolCall, ToolResult, ToolSet } from "./tool-set.ts";
@@ -21,8 +21,8 @@ export interface TurnLoopOptions {
   readonly output: TurnOutput;
   /** Name of the model. */
   readonly model: string;
-  /** Number of tokens that the model can read. */
-  readonly contextTokens: number;
+  /** Returns the number of tokens that the model can read. */
+  readonly contextTokens: () => number;
   /** Stores what the turn adds to the conversation. */
   readonly record: (record: TurnRecord) => void;
   /** Returns the instructions for the folders of a call that `known` does not contain; empty if there are none. */
@@ -170,13 +170,18 @@ export class TurnLoop {
       ready: () => output.ready(),
     };
     const tried: (readonly ModelMessage[])[] = [];
-    let rejection: unknown;
+    const rejections: ModelError[] = [];
     for (const omission of [this.#omission, ...OMISSIONS]) {
       const sent = rejected.omit(messages, omission);
       if (tried.some((earlier) => isDeepStrictEqual(earlier, sent))) continue;
       try {
         const answer = await this.#send({ messages: sent, tools: await tools.list() }, reader);
-        if (omission !== this.#omission) await rejected.remember(omission);
+        if (rejections.length > 0) {
+          output.emit(omissionNotice(omission));
+          // An endpoint that fails with status 500 counts as unavailable, and may have recovered by itself.
+          const isCertain = rejections.every(({ failure }) => failure.code !== "AGENT_UNAVAILABLE");
+          await (isCertain ? rejected.remember(omission) : rejected.suspect(omission));
+        } else if (omission === NO_OMISSION) await rejected.clearSuspicion();
         this.#omission = omission;
         window.sent(messages, answer.usage.inputTokens);
         return answer;
@@ -184,10 +189,10 @@ export class TurnLoop {
         // A second answer would repeat text that users have seen.
         if (hasOutput || !(error instanceof ModelError && error.isRejected)) throw error;
         tried.push(sent);
-        rejection = error;
+        rejections.push(error);
       }
     }
-    throw rejection;
+    throw rejections.at(-1);
   }
 
   async #send(request: Pick<ModelRequest, "messages" | "tools">, reader: PartReader): Promise<ModelAnswer> {
@@ -241,7 +246,7 @@ export class TurnLoop {
       outputTokens: outputTokens + usage.outputTokens,
     };
     const { output, model, contextTokens } = this.#options;
-    const context = { used: usage.inputTokens + usage.outputTokens, size: contextTokens };
+    const context = { used: usage.inputTokens + usage.outputTokens, size: contextTokens() };
     output.emit({ type: "usage.updated", ...this.#usage, models: [{ model, ...this.#usage }], context });
   }
 }

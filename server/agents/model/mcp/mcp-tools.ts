@@ -18,8 +18,6 @@ export interface McpToolsOptions extends McpServerPlace {
   readonly warn: AgentContext["warn"];
   /** Called for each server that does not start or connect. */
   readonly onFailure: (failure: McpFailure) => void;
-  /** Maximum length of a result. */
-  readonly resultUnits: number;
 }
 
 /**
@@ -92,18 +90,18 @@ export class McpTools implements ToolSource {
     };
   }
 
-  async #call(connection: McpConnection, name: string, input: Record<string, unknown>, { signal }: ToolRun): Promise<ToolOutcome> {
+  async #call(connection: McpConnection, name: string, input: Record<string, unknown>, run: ToolRun): Promise<ToolOutcome> {
     if (!connection.isOpen) throw new ToolFailure(`The MCP server ${connection.name} has ended. Continue without its tools.`);
-    const result = await connection.call(name, input, signal).catch((error: unknown) => {
+    const result = await connection.call(name, input, run.signal).catch((error: unknown) => {
       throw new ToolFailure(`The MCP server ${connection.name} did not run the tool: ${reasonOf(error)}`);
     });
-    const { text, content, images } = await this.#outcomeOf(result);
+    const { text, content, images } = await this.#outcomeOf(result, run);
     if (result.isError === true) throw new ToolFailure(text === "" ? "The tool failed." : text, content);
     return { text: text === "" ? "The tool returned nothing." : text, images, content };
   }
 
-  async #outcomeOf({ content: blocks, structuredContent }: CallToolResult): Promise<Required<ToolOutcome>> {
-    const { root, keepFile, resultUnits } = this.#options;
+  async #outcomeOf({ content: blocks, structuredContent }: CallToolResult, { resultUnits }: ToolRun): Promise<Required<ToolOutcome>> {
+    const { root, keepFile } = this.#options;
     const items = blocks.map((content) => ({ type: "content", content }));
     await keepLargeMedia({ content: items }, keepFile);
     const content = toolContent(root, items);

@@ -42,7 +42,7 @@ export async function testTools(options: TestToolsOptions = {}): Promise<TestToo
   });
   const root = context.workspace;
   const state = await AgentState.load(context);
-  const { tools, modes } = createTools({ context, root, groups, contextTokens, state });
+  const { tools, modes } = createTools({ context, root, groups, contextTokens: () => contextTokens, state });
   onTestFinished(() => tools.close());
   if (mode !== undefined) await modes.set(mode);
   const output = new RecordingOutput();

@@ -7,6 +7,9 @@ import type { ToolCall, ToolDescription, ToolResult, ToolSet } from "../tool-set
 import type { Permissions } from "./permissions.ts";
 import { type Tool, ToolFailure, type ToolOutcome, type ToolRun } from "./tool.ts";
 
+/** Longest result of a tool, in UTF-16 units. Much longer ones distract a model more than they help. */
+const MAX_RESULT_UNITS = 64_000;
+
 /** Explanations for errors of the file system. */
 const REASONS: Readonly<Record<string, string>> = {
   EACCES: "access is denied",
@@ -27,6 +30,8 @@ export interface AgentToolsOptions {
   /** Closed in this order. */
   readonly sources: readonly ToolSource[];
   readonly permissions: Permissions;
+  /** Returns the number of tokens that the model of the running turn can read. Results are a small part of that. */
+  readonly contextTokens: () => number;
   readonly warn: AgentContext["warn"];
 }
 
@@ -63,8 +68,9 @@ export class AgentTools implements ToolSet {
     this.announce(call, output);
     this.#announced.delete(call.id);
     const shown = new ShownCall(call, output);
+    const resultUnits = Math.min(MAX_RESULT_UNITS, Math.floor(this.#options.contextTokens() / 2));
     try {
-      const { text, images = [], content } = await this.#run(call, shown, { toolCallId: call.id, output, signal });
+      const { text, images = [], content } = await this.#run(call, shown, { toolCallId: call.id, output, signal, resultUnits });
       const durationMs = Math.round(performance.now() - startedAt);
       output.emit({ type: "tool_result", toolCallId: call.id, output: text, ...(content === undefined ? {} : { content }), durationMs });
       return { text, images, isError: false };

@@ -32,8 +32,6 @@ export interface CommandToolOptions {
   /** Variables of every command. */
   readonly environment: Environment;
   readonly warn: AgentContext["warn"];
-  /** Maximum length of a result. */
-  readonly resultUnits: number;
 }
 
 /** Returns the tool that runs commands in a workspace, or in the terminal of the editor that started the turn. */
@@ -65,7 +63,7 @@ interface CommandRequest {
 }
 
 async function execute({ command, folder, timeout }: CommandRequest, options: CommandToolOptions, run: ToolRun): Promise<ToolOutcome> {
-  const { root, resultUnits } = options;
+  const { root } = options;
   const { terminals, create, close } = openTerminals(options, run);
   const activity = setInterval(() => run.output.text(""), ACTIVITY_MS);
   try {
@@ -74,7 +72,7 @@ async function execute({ command, folder, timeout }: CommandRequest, options: Co
     run.output.emit({ type: "tool_call_update", toolCallId: run.toolCallId, content: [{ type: "terminal", terminalId }] });
     const end = await waitForEnd(terminals, terminalId, timeout, run.signal);
     const { output, truncated } = await terminals.output(terminalId);
-    return { text: describeOutput(output, truncated, end, resultUnits), content: [{ type: "terminal", terminalId }] };
+    return { text: describeOutput(output, truncated, end, run.resultUnits), content: [{ type: "terminal", terminalId }] };
   } finally {
     clearInterval(activity);
     await close();

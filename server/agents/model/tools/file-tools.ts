@@ -35,16 +35,12 @@ const EditInput = z.object({
 /** One permission covers all changes of files, because a session is about changing them. */
 const CHANGES_FILES: NeededPermission = { group: "files", subject: "", sessionLabel: "Allow all edits in this session" };
 
-/**
- * Returns the tools that list, read and change the files of a workspace.
- *
- * @param resultUnits maximum length of a result
- */
-export function fileTools(files: WorkspaceFiles, resultUnits: number): Tool[] {
-  return [listFiles(files, resultUnits), readFile(files, resultUnits), writeFile(files), editFile(files)];
+/** Returns the tools that list, read and change the files of a workspace. */
+export function fileTools(files: WorkspaceFiles): Tool[] {
+  return [listFiles(files), readFile(files), writeFile(files), editFile(files)];
 }
 
-function listFiles(files: WorkspaceFiles, resultUnits: number): Tool {
+function listFiles(files: WorkspaceFiles): Tool {
   return {
     description: describeTool(
       "list_files",
@@ -53,7 +49,7 @@ function listFiles(files: WorkspaceFiles, resultUnits: number): Tool {
     ),
     kind: "read",
     title: "List files",
-    async prepare(input): Promise<ToolAction> {
+    async prepare(input, { resultUnits }): Promise<ToolAction> {
       const { path = ".", depth = 2 } = parseInput(ListInput, input);
       const folder = files.locate(path);
       return {
@@ -76,12 +72,12 @@ function listFiles(files: WorkspaceFiles, resultUnits: number): Tool {
   };
 }
 
-function readFile(files: WorkspaceFiles, resultUnits: number): Tool {
+function readFile(files: WorkspaceFiles): Tool {
   return {
     description: describeTool("read_file", "Reads a text file of the workspace, or some of its lines.", ReadInput),
     kind: "read",
     title: "Read a file",
-    async prepare(input, { signal }): Promise<ToolAction> {
+    async prepare(input, { signal, resultUnits }): Promise<ToolAction> {
       const { path: given, line = 1, limit = Number.POSITIVE_INFINITY } = parseInput(ReadInput, input);
       const path = files.locate(given);
       return {

@@ -22,6 +22,8 @@ export interface ToolRun {
   readonly output: TurnOutput;
   /** Aborted when the turn is cancelled. */
   readonly signal: AbortSignal;
+  /** Maximum length of the result, in UTF-16 units. */
+  readonly resultUnits: number;
 }
 
 /** A call that is ready to run. */
