@@ -6,7 +6,7 @@ import { ConfigError } from "../core/config/environment.ts";
 import { parseSettingsFile, readSettingsFile } from "../core/config/settings-file.ts";
 import { isRecord } from "../core/util/is-record.ts";
 import { mcpProblemsOf } from "./mcp/mcp-support.ts";
-import { unsupportedSettings } from "./model/model-entry.ts";
+import { unsupportedSettings } from "./model/providers/model-entry.ts";
 import { describeUnknownField, unknownFieldsOf } from "./unknown-fields.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
-import type { ModelClient } from "./model/model-client.ts";
+import type { ModelClient } from "./model/requests/model-client.ts";
 import type { PodiumAccess } from "./podium/podium.ts";
 import { type AgentContext, AgentError, type AgentInstance, type AgentRuntime } from "./runtime/agent-runtime.ts";
 import { checkRuntime } from "./runtime/check-runtime.ts";

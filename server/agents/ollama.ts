@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { EnsembleAgent } from "../../generated/gateway/types.ts";
 import { assistant } from "./default-assistant.ts";
-import { OllamaApi } from "./model/ollama-api.ts";
+import { OllamaApi } from "./model/providers/ollama-api.ts";
 
 /** Time between two attempts, in ms. */
 const RETRY_MS = 5_000;

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { testContext } from "../acp/testing/start-test-agent.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
 import { EnsembleRuntime } from "./ensemble-runtime.ts";
-import { ModelClient } from "./model-client.ts";
+import { ModelClient } from "./requests/model-client.ts";
 
 test("a turn that waits for an MCP server can be stopped, and its agent shut down", async () => {
   const silent = { name: "silent", command: process.execPath, args: ["-e", "setInterval(() => {}, 1000)"], env: [] };

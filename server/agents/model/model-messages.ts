@@ -1,7 +1,7 @@
 import type { FilePart, ModelMessage, TextPart, UserModelMessage } from "ai";
 import type { Media } from "../../../generated/gateway/types.ts";
 import { IMAGE_TYPES } from "../runtime/image-types.ts";
-import type { ToolCall, ToolResult } from "./tool-set.ts";
+import type { ToolCall, ToolResult } from "./tools/tool-set.ts";
 
 export type UserPart = TextPart | FilePart;
 

@@ -2,16 +2,16 @@ import { isDeepStrictEqual } from "node:util";
 import type { ModelMessage } from "ai";
 import type { TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
-import type { ContextWindow } from "./context-window.ts";
+import { LimitWaits } from "./failures/limit-waits.ts";
+import { NO_OMISSION, OMISSIONS, type Omission, omissionNotice } from "./failures/omissions.ts";
+import { PartialAnswer } from "./failures/partial-answer.ts";
+import type { RejectedContent } from "./failures/rejected-content.ts";
+import type { ContextWindow } from "./history/context-window.ts";
 import type { TurnRecord } from "./history/turn-records.ts";
-import { LimitWaits } from "./limit-waits.ts";
-import { ModelError, type PartReader } from "./model-client.ts";
 import { resultMessages, textOf, userMessage } from "./model-messages.ts";
-import type { ModelAnswer, ModelCall, ModelPart, ModelRequest, ModelUsage } from "./model-request.ts";
-import { NO_OMISSION, OMISSIONS, type Omission, omissionNotice } from "./omissions.ts";
-import { PartialAnswer } from "./partial-answer.ts";
-import type { RejectedContent } from "./rejected-content.ts";
-import type { ToolCall, ToolResult, ToolSet } from "./tool-set.ts";
+import { ModelError, type PartReader } from "./requests/model-client.ts";
+import type { ModelAnswer, ModelCall, ModelPart, ModelRequest, ModelUsage } from "./requests/model-request.ts";
+import type { ToolCall, ToolResult, ToolSet } from "./tools/tool-set.ts";
 
 /** Maximum number of requests to the model in a turn. */
 const MAX_REQUESTS = 100;

@@ -6,7 +6,7 @@ import { testContext } from "../acp/testing/start-test-agent.ts";
 import type { TurnInput } from "../runtime/agent-runtime.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
 import { EnsembleRuntime } from "./ensemble-runtime.ts";
-import { ModelClient } from "./model-client.ts";
+import { ModelClient } from "./requests/model-client.ts";
 import { startEndpoint } from "./testing/start-endpoint.ts";
 
 /** Starts a model agent. `ask` runs a turn, and returns the messages of its request as JSON. */

@@ -4,7 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { PodiumConfig } from "../../core/config/podium.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
-import { EndpointFetch, RedirectError } from "../model/endpoint-fetch.ts";
+import { EndpointFetch, RedirectError } from "../model/requests/endpoint-fetch.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { countOf, type Fields, recordsIn, textOf } from "./message-fields.ts";
 

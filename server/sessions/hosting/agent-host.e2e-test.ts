@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
-import { ModelClient } from "../../agents/model/model-client.ts";
+import { ModelClient } from "../../agents/model/requests/model-client.ts";
 import { runningWith } from "../../agents/process/testing/processes.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { AgentHost, CHECK_MS } from "./agent-host.ts";

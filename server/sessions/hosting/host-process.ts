@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { ModelClient } from "../../agents/model/model-client.ts";
+import { ModelClient } from "../../agents/model/requests/model-client.ts";
 import { readPodium } from "../../core/config/podium.ts";
 import { AgentHost, type AgentHostOptions } from "./agent-host.ts";
 

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { AgentCommand, HostClientAbilities, HostedAgent, ModelUsage } from "../../../generated/gateway/types.ts";
 import { type DrivenAgent, drivenAgent } from "../../agents/driven-agent.ts";
-import type { ModelClient } from "../../agents/model/model-client.ts";
+import type { ModelClient } from "../../agents/model/requests/model-client.ts";
 import type { PodiumAccess } from "../../agents/podium/podium.ts";
 import type { PodiumClient } from "../../agents/podium/podium-client.ts";
 import type { AgentInstance, AgentRuntime, Conversation } from "../../agents/runtime/agent-runtime.ts";

@@ -1,5 +1,5 @@
 import type { ModelMessage } from "ai";
-import type { Transcript } from "../transcript.ts";
+import type { Transcript } from "./transcript.ts";
 
 const NO_IMAGE = { type: "text", text: "(An earlier image was omitted.)" } as const;
 

@@ -1,11 +1,11 @@
 import type { ModelMessage } from "ai";
 import type { AgentContext, ConversationEvent } from "../../runtime/agent-runtime.ts";
 import type { AgentState } from "../agent-state.ts";
-import { summaryMessage } from "../context-window.ts";
-import { FILE_BYTES, fileReader } from "../session-messages.ts";
-import { type Transcript, transcript } from "../transcript.ts";
+import { summaryMessage } from "./context-window.ts";
 import { limitImages } from "./limit-images.ts";
 import { reconcileTurn } from "./reconcile-turn.ts";
+import { FILE_BYTES, fileReader } from "./session-messages.ts";
+import { type Transcript, transcript } from "./transcript.ts";
 import { parseRecords, recordFields, replay, type TurnRecord } from "./turn-records.ts";
 
 /** Bytes of the log that are read for each token of the model's context. A token has about four characters. */

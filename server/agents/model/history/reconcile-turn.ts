@@ -1,7 +1,7 @@
 import type { ModelMessage } from "ai";
 import type { ConversationEvent } from "../../runtime/agent-runtime.ts";
 import { resultMessages } from "../model-messages.ts";
-import { type FileReader, loggedResult } from "../transcript.ts";
+import { type FileReader, loggedResult } from "./transcript.ts";
 import type { TurnRecord } from "./turn-records.ts";
 
 /** Length of the prefix by which errors are compared, because the log shortens long ones. */

@@ -1,7 +1,7 @@
 import type { ModelMessage } from "ai";
 import { z } from "zod";
 import { parsedJson } from "../../../core/util/parsed-json.ts";
-import type { Transcript } from "../transcript.ts";
+import type { Transcript } from "./transcript.ts";
 
 const call = { toolCallId: z.string(), toolName: z.string() };
 const Part = z.discriminatedUnion("type", [

@@ -6,10 +6,10 @@ import { keepLargeMedia } from "../../acp/media.ts";
 import { McpConnection, type McpServerPlace } from "../../mcp/mcp-connection.ts";
 import { type McpFailure, mcpFailureOf } from "../../mcp/mcp-failure.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
-import type { ToolDescription, ToolImage } from "../tool-set.ts";
 import type { ToolSource } from "../tools/agent-tools.ts";
 import { startOf, withNote } from "../tools/result-text.ts";
 import { type Tool, type ToolAction, ToolFailure, type ToolOutcome, type ToolRun } from "../tools/tool.ts";
+import type { ToolDescription, ToolImage } from "../tools/tool-set.ts";
 import { toolNames } from "./tool-names.ts";
 
 export interface McpToolsOptions extends McpServerPlace {

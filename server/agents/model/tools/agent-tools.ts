@@ -3,9 +3,9 @@ import type { ToolLocation } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { whenNotHeld } from "../../../core/util/work-guard.ts";
 import { type AgentContext, AgentError, type TurnOutput } from "../../runtime/agent-runtime.ts";
-import type { ToolCall, ToolDescription, ToolResult, ToolSet } from "../tool-set.ts";
 import type { Permissions } from "./permissions.ts";
 import { type Tool, ToolFailure, type ToolOutcome, type ToolRun } from "./tool.ts";
+import type { ToolCall, ToolDescription, ToolResult, ToolSet } from "./tool-set.ts";
 
 /** Longest result of a tool, in UTF-16 units. Much longer ones distract a model more than they help. */
 const MAX_RESULT_UNITS = 64_000;

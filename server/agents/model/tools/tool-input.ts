@@ -1,6 +1,6 @@
 import { z } from "zod";
-import type { ToolDescription } from "../tool-set.ts";
 import { ToolFailure } from "./tool.ts";
+import type { ToolDescription } from "./tool-set.ts";
 
 /** Maximum number of problems that are reported at once. */
 const MAX_PROBLEMS = 5;

@@ -1,6 +1,6 @@
 import type { ToolContent, ToolKind, ToolLocation } from "../../../../generated/gateway/types.ts";
 import type { TurnOutput } from "../../runtime/agent-runtime.ts";
-import type { ToolDescription, ToolImage } from "../tool-set.ts";
+import type { ToolDescription, ToolImage } from "./tool-set.ts";
 
 /** A tool of model agents. */
 export interface Tool {

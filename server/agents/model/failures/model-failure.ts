@@ -1,0 +1,88 @@
+import { APICallError, StreamProviderError } from "ai";
+import { BrokenCircuitError } from "cockatiel";
+import { safeMessage } from "../../../core/security/error-message.ts";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { blamesKey } from "../../runtime/blames-key.ts";
+import { RedirectError, RejectionError, SilenceError } from "../requests/endpoint-fetch.ts";
+import type { ModelFailure, ModelRequest } from "../requests/model-request.ts";
+import { endpointError } from "./endpoint-error.ts";
+import { type EndpointLimit, endpointLimit } from "./endpoint-limit.ts";
+import { hasImages } from "./omissions.ts";
+import { blamesContent, FILTERED, mayBlameContent, reasonIn, TOO_LONG } from "./rejection.ts";
+
+const SERVER_ERROR = 500;
+const REDACTED = "[redacted]";
+/** Statuses of a request that is invalid or too large. */
+const INVALID: ReadonlySet<number> = new Set([400, 413, 415, 422]);
+const LIMIT_FAILURES: Readonly<Record<EndpointLimit["reason"], readonly [ModelFailure["code"], string]>> = {
+  overloaded: ["AGENT_UNAVAILABLE", "The model's endpoint is overloaded or unavailable."],
+  rate_limited: ["AGENT_FAILED", "The model's endpoint has reached its rate limit."],
+  exhausted: ["AGENT_FAILED", "The request exceeds the quota of the model's endpoint. Check the plan and billing with the provider."],
+};
+
+/**
+ * Converts the error of a request to a failure that people may read. It contains the endpoint's own words only if they cannot
+ * quote the key.
+ */
+export function modelFailure(cause: unknown, { endpoint, messages }: Pick<ModelRequest, "endpoint" | "messages">): ModelFailure {
+  if (cause instanceof SilenceError) {
+    return failure("UPSTREAM_TIMEOUT", `The model's endpoint was silent for ${Math.round(cause.silenceMs / 1000)} s.`);
+  }
+  if (cause instanceof RedirectError) {
+    return failure("AGENT_UNAVAILABLE", "The model's endpoint redirects to another address. Set `url` to the address that answers.");
+  }
+  if (cause instanceof BrokenCircuitError) {
+    return failure("AGENT_UNAVAILABLE", "The model's endpoint has failed several times in a row. Try again in a few seconds.");
+  }
+  const said = [endpoint.key, ...(endpoint.secrets ?? [])].reduce(withoutKey, textOf(cause));
+  const rejection = (isRejected: boolean) => quoting("The model's endpoint rejects the request", said, isRejected);
+  if (cause instanceof RejectionError) return rejection(true);
+  // Other bodies are pages of proxies, which do not help the user.
+  const hasReason = !APICallError.isInstance(cause) || reasonIn(parsedJson(cause.responseBody ?? "")) !== undefined;
+  const explained = (code: ModelFailure["code"], summary: string): ModelFailure => ({
+    ...failure(code, hasReason ? `${summary} Reason: ${said}` : summary),
+    summary,
+  });
+  const response = endpointError(cause);
+  const limit = response && endpointLimit(response, Date.now());
+  if (limit !== null) {
+    return { ...explained(...LIMIT_FAILURES[limit.reason]), limit: hasReason ? { ...limit, message: safeMessage(said) } : limit };
+  }
+  if (!APICallError.isInstance(cause)) return quoting("The model's endpoint broke off its answer", said, blamesContent(said));
+  const { statusCode: status } = cause;
+  if (status === undefined) {
+    return failure("AGENT_UNAVAILABLE", "The model's endpoint cannot be reached. Check its `url`, and whether its server is running.");
+  }
+  if (status === 403 && FILTERED.test(said)) return rejection(true);
+  if (status === 401 || status === 403 || (status === 400 && blamesKey(said))) {
+    const remedy = endpoint.key === null ? "It requires a key: set `apiKey`." : "Check the key that `apiKey` names.";
+    return failure("AGENT_UNAVAILABLE", `The model's endpoint does not accept the key. ${remedy}`);
+  }
+  if (status >= SERVER_ERROR) {
+    const isRejected = status === SERVER_ERROR && mayBlameContent(hasReason ? said : undefined, hasImages(messages));
+    return { ...explained("AGENT_UNAVAILABLE", `The model's endpoint has failed with HTTP status ${status}.`), isRejected };
+  }
+  if (status >= 400) return rejection(INVALID.has(status) || blamesContent(said));
+  return failure("AGENT_FAILED", "The model's endpoint broke off its answer.");
+}
+
+function failure(code: ModelFailure["code"], message: string): ModelFailure {
+  return { code, message: safeMessage(message), isTooLong: false, isRejected: false };
+}
+
+function quoting(lead: string, said: string, isRejected: boolean): ModelFailure {
+  const isTooLong = TOO_LONG.test(said);
+  const summary = `${lead}. Check \`model\`, \`api\` and \`url\`. A turn shows the endpoint's reason.`;
+  return { ...failure("AGENT_FAILED", `${lead}: ${said}`), summary, isTooLong, isRejected: isRejected && !isTooLong };
+}
+
+/** Returns the endpoint's own error message. */
+function textOf(error: unknown): string {
+  if (APICallError.isInstance(error)) return reasonIn(parsedJson(error.responseBody ?? "")) ?? error.message;
+  if (StreamProviderError.isInstance(error)) return error.message;
+  return reasonIn(error) ?? String(error);
+}
+
+function withoutKey(text: string, key: string | null): string {
+  return key === null || key === "" ? text : text.replaceAll(key, REDACTED);
+}

@@ -1,0 +1,19 @@
+import { ATTACHMENTS_FOLDER } from "../../runtime/store-attachment.ts";
+import type { ToolGroup } from "../tools/create-tools.ts";
+
+const CONVERSATION =
+  "You are an assistant in a conversation that several people may follow. They read your answer while you write it, as Markdown.";
+
+const FILES = `You have tools for the files of a workspace. Use them to do what people ask for, instead of telling them what to do. Paths are
+relative to the workspace. Read a file before you change it, and change only what the task needs. Attached files are in the folder
+"${ATTACHMENTS_FOLDER}".`;
+
+const COMMANDS = "After a change, run the project's tests or the program if there is a quick way to do so.";
+
+const ANSWER = "When you are done, say in a few sentences what you did, and what is left to do.";
+
+/** Returns the instructions of the gateway for a model with these tools. */
+export function instructionsFor(groups: readonly ToolGroup[]): string {
+  const parts = groups.includes("files") ? [CONVERSATION, FILES, ...(groups.includes("run") ? [COMMANDS] : []), ANSWER] : [CONVERSATION];
+  return parts.join("\n\n");
+}

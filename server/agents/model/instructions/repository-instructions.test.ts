@@ -1,0 +1,36 @@
+import { realpath, symlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { WorkspaceFiles } from "../tools/workspace-files.ts";
+import { repositoryInstructions } from "./repository-instructions.ts";
+
+/** Returns the instructions of a workspace whose `AGENTS.md` is created by a function. */
+async function instructionsOf(create: (path: string) => Promise<unknown>, contextTokens = 128_000): Promise<string> {
+  const root = await realpath(await temporaryFolder());
+  await create(join(root, "AGENTS.md"));
+  return repositoryInstructions(new WorkspaceFiles(root, () => null), contextTokens, new AbortController().signal);
+}
+
+test("the file is read in its encoding, and through a link within the workspace", async () => {
+  const instructions = await instructionsOf(async (path) => {
+    await writeFile(join(path, "../CLAUDE.md"), Buffer.from("\uFEFFGrüße first.\n", "utf16le"));
+    await symlink("CLAUDE.md", path);
+  });
+  expect(instructions).toContain('<file name="AGENTS.md">\nGrüße first.\n</file>');
+});
+
+test("a file that is missing, empty, binary or outside of the workspace adds nothing", async () => {
+  const outside = join(await temporaryFolder(), "other");
+  await writeFile(outside, "private");
+  expect(await instructionsOf(async () => undefined)).toBe("");
+  expect(await instructionsOf((path) => writeFile(path, "\n"))).toBe("");
+  expect(await instructionsOf((path) => writeFile(path, Buffer.from([1, 2, 3])))).toBe("");
+  expect(await instructionsOf((path) => symlink(outside, path))).toBe("");
+});
+
+test("the model learns where a long file continues", async () => {
+  expect(await instructionsOf((path) => writeFile(path, "Be brief.\n".repeat(500)), 2000)).toContain("Continue at line 101.");
+  expect(await instructionsOf((path) => writeFile(path, "x".repeat(LIMITS.fileBytes + 1)))).toContain("Read its beginning");
+});

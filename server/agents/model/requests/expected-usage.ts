@@ -1,0 +1,20 @@
+import type { ModelUsage } from "../../../../generated/gateway/types.ts";
+import type { ModelRequest } from "./model-request.ts";
+
+const BYTES_PER_TOKEN = 4;
+/** Tokens of an image. */
+const IMAGE_TOKENS = 1_500;
+/** Length of an answer, in tokens, if the catalogue does not limit it. Few answers are longer. */
+const ANSWER_TOKENS = 4_000;
+
+/** Estimates the tokens of a request before it is sent. Pure. */
+export function expectedUsage({ endpoint, instructions, messages, tools, outputTokens }: ModelRequest): ModelUsage {
+  let images = 0;
+  const text = JSON.stringify([instructions, messages, tools], (_key, value: unknown) => {
+    if (typeof value !== "object" || value === null || !("type" in value) || value.type !== "file" || !("data" in value)) return value;
+    images++;
+    return null;
+  });
+  const inputTokens = Math.ceil(Buffer.byteLength(text) / BYTES_PER_TOKEN) + images * IMAGE_TOKENS;
+  return { model: endpoint.model, inputTokens, outputTokens: outputTokens ?? ANSWER_TOKENS };
+}

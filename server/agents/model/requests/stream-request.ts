@@ -1,0 +1,140 @@
+import { randomUUID } from "node:crypto";
+import { type AssistantModelMessage, jsonSchema, type ModelMessage, streamText, type ToolSet, tool } from "ai";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { endpointLimit } from "../failures/endpoint-limit.ts";
+import { hasImages } from "../failures/omissions.ts";
+import { blamesContent, mayBlameContent, reasonIn } from "../failures/rejection.ts";
+import { languageModel } from "../providers/language-model.ts";
+import { PROVIDERS } from "../providers/providers.ts";
+import { toolInput } from "../tool-input.ts";
+import type { ToolDescription } from "../tools/tool-set.ts";
+import { CACHED, withCacheBreakpoints } from "./cache-breakpoints.ts";
+import { type EndpointFetch, isServerError, RejectionError, SilenceError } from "./endpoint-fetch.ts";
+import type { ModelAnswer, ModelCall, ModelPart, ModelRequest } from "./model-request.ts";
+import { requestMessages } from "./request-messages.ts";
+
+/** Node.js closes connections that are silent for longer. */
+const MAX_SILENCE_MS = 295_000;
+
+/** Receives the answer while it arrives. */
+export interface PartSink {
+  add(part: ModelPart): void;
+  /** Resolves when there is room for more. */
+  ready(): Promise<void>;
+}
+
+/**
+ * Sends one request to a model and reads the answer.
+ *
+ * @param signal aborting it closes the connection
+ * @throws the errors of `ai` and `EndpointFetch`, and the abort reason
+ */
+export async function streamRequest(
+  { endpoint, instructions, messages, tools, outputTokens }: ModelRequest,
+  fetches: EndpointFetch,
+  sink: PartSink,
+  signal: AbortSignal,
+): Promise<ModelAnswer> {
+  const { api, url } = endpoint;
+  const silenceMs = Math.min(endpoint.silenceMs, MAX_SILENCE_MS);
+  const maxOutputTokens = outputTokens ?? PROVIDERS[api].outputTokens;
+  const prepared = requestMessages({ endpoint, instructions, tools, messages });
+  const result = streamText({
+    model: await languageModel(
+      endpoint,
+      fetches.of(url, silenceMs, (response) => isOutage(response, messages)),
+    ),
+    ...(instructions === "" ? {} : { instructions: { role: "system", content: instructions, providerOptions: CACHED } }),
+    messages: withCacheBreakpoints(prepared.messages),
+    tools: toolSetOf(tools),
+    // See `retryTransient` and `LimitWaits`.
+    maxRetries: 0,
+    streamRetries: 0,
+    abortSignal: signal,
+    timeout: { firstChunkMs: silenceMs, chunkMs: silenceMs },
+    telemetry: { isEnabled: false },
+    onError: () => undefined,
+    ...(maxOutputTokens === undefined ? {} : { maxOutputTokens }),
+  });
+  const calls: ModelCall[] = [];
+  // Some endpoints repeat IDs, or send none.
+  const ids = new Map<string, string>();
+  for await (const part of result.stream) {
+    switch (part.type) {
+      case "text-delta":
+        sink.add({ type: "text", text: part.text });
+        break;
+      case "reasoning-delta":
+        sink.add({ type: "thought", text: part.text });
+        break;
+      case "tool-input-start":
+        ids.set(part.id, randomUUID());
+        sink.add({ type: "call", id: ids.get(part.id) ?? "", name: part.toolName });
+        break;
+      case "tool-call": {
+        const id = ids.get(part.toolCallId) ?? randomUUID();
+        const isUsable = part.toolCallId !== "" && !calls.some(({ providerId }) => providerId === part.toolCallId);
+        calls.push({ id, providerId: isUsable ? part.toolCallId : id, name: part.toolName, input: part.input });
+        ids.delete(part.toolCallId);
+        break;
+      }
+      case "error":
+        throw part.error;
+      case "abort":
+        throw signal.aborted ? signal.reason : new SilenceError(silenceMs);
+    }
+    await sink.ready();
+  }
+  const [finishReason, usage, response] = await Promise.all([result.finishReason, result.usage, result.responseMessages]);
+  if (finishReason === "error" || finishReason === "interrupted") throw new Error("The answer was interrupted.");
+  return {
+    messages: response
+      .flatMap((message) => (message.role === "assistant" ? ownParts(message, calls) : []))
+      .map((message) => prepared.withOrigin(message)),
+    calls,
+    end: finishReason === "length" ? "max_tokens" : finishReason === "content-filter" ? "refusal" : "complete",
+    usage: {
+      inputTokens: usage.inputTokens ?? 0,
+      cachedInputTokens: usage.inputTokenDetails.cacheReadTokens ?? 0,
+      ...(usage.inputTokenDetails.cacheWriteTokens ? { cacheWriteTokens: usage.inputTokenDetails.cacheWriteTokens } : {}),
+      outputTokens: usage.outputTokens ?? 0,
+    },
+  };
+}
+
+/**
+ * Whether a response counts for the circuit breaker, which all sessions share. Overload does not, nor does a failure that one
+ * conversation may have caused.
+ *
+ * @throws RejectionError if the endpoint blames the content, so that the request is not retried
+ */
+async function isOutage(response: Response, messages: readonly ModelMessage[]): Promise<boolean> {
+  if (!isServerError(response)) return false;
+  const { status, headers } = response;
+  const body = await response.clone().text();
+  if (endpointLimit({ status, headers: Object.fromEntries(headers), body }, Date.now()) !== null) return false;
+  if (status !== 500) return true;
+  const reason = reasonIn(parsedJson(body));
+  if (reason !== undefined && blamesContent(reason)) throw new RejectionError(reason);
+  return !mayBlameContent(reason, hasImages(messages));
+}
+
+/** Describes the tools. The gateway checks and runs the calls itself. */
+function toolSetOf(tools: readonly ToolDescription[]): ToolSet {
+  return Object.fromEntries(
+    tools.map(({ name, description, inputSchema }) => [name, tool({ description, inputSchema: jsonSchema(inputSchema) })]),
+  );
+}
+
+/** Returns the message without results of tools and descriptions of the response, and with the calls as they are run. */
+function ownParts(message: AssistantModelMessage, calls: readonly ModelCall[]): AssistantModelMessage[] {
+  if (typeof message.content === "string") return [message];
+  let index = 0;
+  const content = message.content.flatMap((part): typeof message.content => {
+    if (part.type === "tool-result" || part.type === "custom") return [];
+    if (part.type !== "tool-call") return [part];
+    const { providerId = part.toolCallId, input } = calls[index++] ?? {};
+    return [{ ...part, toolCallId: providerId, input: toolInput(input) }];
+  });
+  return content.length === 0 ? [] : [{ ...message, content }];
+}

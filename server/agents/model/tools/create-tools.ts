@@ -1,0 +1,62 @@
+import { randomUUID } from "node:crypto";
+import type { EnsembleAgent } from "../../../../generated/gateway/types.ts";
+import type { McpFailure } from "../../mcp/mcp-failure.ts";
+import { serversOf } from "../../mcp/session-servers.ts";
+import { minimalEnvironment } from "../../process/process-environment.ts";
+import { killStrays, markEnvironment } from "../../process/stray-processes.ts";
+import type { AgentContext } from "../../runtime/agent-runtime.ts";
+import type { AgentState } from "../agent-state.ts";
+import { McpTools } from "../mcp/mcp-tools.ts";
+import { AgentTools, type AgentToolsOptions, type ToolSource } from "./agent-tools.ts";
+import { commandTool } from "./command-tool.ts";
+import { fileTools } from "./file-tools.ts";
+import { AgentModes } from "./modes.ts";
+import { Permissions } from "./permissions.ts";
+import type { Tool } from "./tool.ts";
+import type { ToolSet } from "./tool-set.ts";
+import { WorkspaceFiles } from "./workspace-files.ts";
+
+/** A group of tools that a catalogue entry can select. */
+export type ToolGroup = NonNullable<EnsembleAgent["tools"]>[number];
+
+export const TOOL_GROUPS: readonly ToolGroup[] = ["files", "run", "mcp"];
+
+export interface CreateToolsOptions extends Pick<AgentToolsOptions, "contextTokens"> {
+  readonly context: AgentContext;
+  /** Real path of the workspace. */
+  readonly root: string;
+  readonly groups: readonly ToolGroup[];
+  readonly state: AgentState;
+}
+
+export interface CreatedTools {
+  readonly tools: ToolSet;
+  readonly modes: AgentModes;
+  /** MCP servers that have failed. Filled when the tools are first listed. */
+  readonly mcpFailures: McpFailure[];
+}
+
+/** Creates the tools of a model agent, and its modes. */
+export function createTools({ context, root, groups, contextTokens, state }: CreateToolsOptions): CreatedTools {
+  const modes = new AgentModes();
+  const { host, warn, provisions, keepFile } = context;
+  const servers = serversOf(context);
+  const mcpFailures: McpFailure[] = [];
+  const sources: ToolSource[] = [];
+  if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host))));
+  const agentId = randomUUID();
+  const environment = markEnvironment({ ...minimalEnvironment(process.env), ...provisions.environment }, agentId);
+  if (groups.includes("run")) sources.push(fixed([commandTool({ root, host, environment, warn })]));
+  if (groups.includes("mcp") && servers.length > 0) {
+    const { networks = [] } = provisions;
+    const onFailure = (failure: McpFailure) => void mcpFailures.push(failure);
+    sources.push(new McpTools({ servers, root, environment, networks, keepFile, warn, onFailure }));
+  }
+  // Processes can leave the group in which they were started.
+  sources.push({ tools: async () => [], close: () => killStrays(agentId) });
+  return { tools: new AgentTools({ sources, permissions: new Permissions(state, modes), contextTokens, warn }), modes, mcpFailures };
+}
+
+function fixed(tools: readonly Tool[]): ToolSource {
+  return { tools: async () => tools, close: async () => undefined };
+}
