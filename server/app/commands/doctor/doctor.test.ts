@@ -90,3 +90,9 @@ test("a store or an issuer that cannot be reached is named", async () => {
   });
   expect(issuer).toMatchObject([{ status: "failed", message: expect.stringContaining(address) }]);
 });
+
+test("an OPENAI_BASE_URL that the assistant does not use is a warning", async () => {
+  const env = { OPENAI_API_KEY: "o", OPENAI_BASE_URL: "https://a.example/v1" };
+  expect(await checkAgents(null, env)).toMatchObject([{ status: "ok" }, { status: "warning" }]);
+  expect(await checkAgents(null, { ...env, ASSISTANT_PROVIDER: "openai" })).toMatchObject([{ status: "ok" }]);
+});
