@@ -5,8 +5,8 @@ import { testContext } from "../../server/agents/acp/testing/start-test-agent.ts
 import { AgentState } from "../../server/agents/model/agent-state.ts";
 import { ModelHistory } from "../../server/agents/model/history/model-history.ts";
 import { userMessage } from "../../server/agents/model/model-messages.ts";
+import type { ModelRequest } from "../../server/agents/model/model-request.ts";
 import { EndpointFetch } from "../../server/agents/model/requests/endpoint-fetch.ts";
-import type { ModelRequest } from "../../server/agents/model/requests/model-request.ts";
 import { streamRequest } from "../../server/agents/model/requests/stream-request.ts";
 import { cachedForm } from "../../server/agents/model/testing/message-rules.ts";
 import { startEndpoint } from "../../server/agents/model/testing/start-endpoint.ts";

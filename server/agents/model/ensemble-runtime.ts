@@ -4,10 +4,10 @@ import { type AgentContext, AgentError, type AgentInstance, type AgentRuntime } 
 import { AgentState } from "./agent-state.ts";
 import { EnsembleInstance } from "./ensemble-instance.ts";
 import { userMessage } from "./model-messages.ts";
+import type { ModelRequest } from "./model-request.ts";
 import { endpointOf, modelsOf } from "./providers/model-entry.ts";
 import { ModelSelection } from "./providers/model-selection.ts";
 import { type ModelClient, ModelError, NO_READER } from "./requests/model-client.ts";
-import type { ModelRequest } from "./requests/model-request.ts";
 
 /** Maximum length of the answer to a test. Some endpoints reject smaller values. */
 const CHECK_TOKENS = 16;

@@ -80,3 +80,8 @@ function decodeText(bytes: Buffer): string | null {
     return null;
   }
 }
+
+/** Whether a conversation contains an image. */
+export function hasImages(messages: readonly ModelMessage[]): boolean {
+  return messages.some(({ content }) => typeof content !== "string" && content.some(({ type }) => type === "file"));
+}

@@ -1,6 +1,6 @@
 import { textOf, userMessage } from "./model-messages.ts";
+import type { ModelEndpoint } from "./model-request.ts";
 import { type ModelClient, NO_READER } from "./requests/model-client.ts";
-import type { ModelEndpoint } from "./requests/model-request.ts";
 import { startOf } from "./tools/result-text.ts";
 
 /** Maximum length of the prompt and of the answer that a model reads to name a session, in UTF-16 units. */

@@ -2,15 +2,15 @@ import { isDeepStrictEqual } from "node:util";
 import type { ModelMessage } from "ai";
 import type { TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
-import { LimitWaits } from "./failures/limit-waits.ts";
-import { NO_OMISSION, OMISSIONS, type Omission, omissionNotice } from "./failures/omissions.ts";
-import { PartialAnswer } from "./failures/partial-answer.ts";
-import type { RejectedContent } from "./failures/rejected-content.ts";
 import type { ContextWindow } from "./history/context-window.ts";
 import type { TurnRecord } from "./history/turn-records.ts";
 import { resultMessages, textOf, userMessage } from "./model-messages.ts";
+import type { ModelAnswer, ModelCall, ModelPart, ModelRequest, ModelUsage } from "./model-request.ts";
+import { LimitWaits } from "./recovery/limit-waits.ts";
+import { NO_OMISSION, OMISSIONS, type Omission, omissionNotice } from "./recovery/omissions.ts";
+import { PartialAnswer } from "./recovery/partial-answer.ts";
+import type { RejectedContent } from "./recovery/rejected-content.ts";
 import { ModelError, type PartReader } from "./requests/model-client.ts";
-import type { ModelAnswer, ModelCall, ModelPart, ModelRequest, ModelUsage } from "./requests/model-request.ts";
 import type { ToolCall, ToolResult, ToolSet } from "./tools/tool-set.ts";
 
 /** Maximum number of requests to the model in a turn. */

@@ -1,5 +1,5 @@
 import { ATTACHMENTS_FOLDER } from "../../runtime/store-attachment.ts";
-import type { ToolGroup } from "../tools/create-tools.ts";
+import type { ToolGroup } from "../create-tools.ts";
 
 const CONVERSATION =
   "You are an assistant in a conversation that several people may follow. They read your answer while you write it, as Markdown.";

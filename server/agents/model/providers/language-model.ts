@@ -1,5 +1,5 @@
 import { APICallError, defaultSettingsMiddleware, type LanguageModelMiddleware, wrapLanguageModel } from "ai";
-import type { ModelEndpoint } from "../requests/model-request.ts";
+import type { ModelEndpoint } from "../model-request.ts";
 import { EnsembleLanguageModel } from "./ensemble-language-model.ts";
 import { grammarSchema } from "./grammar-schema.ts";
 import { PROVIDERS, type Provider } from "./providers.ts";

@@ -5,7 +5,7 @@ import { pricingOf } from "../../../core/util/model-pricing.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import { headerSecrets } from "../../secret-variables.ts";
-import type { ModelEndpoint } from "../requests/model-request.ts";
+import type { ModelEndpoint } from "../model-request.ts";
 import { addressOf, PROVIDERS } from "./providers.ts";
 
 /** Headers that belong to the transport. */

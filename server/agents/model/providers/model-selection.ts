@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ModelChoice, ReasoningEffort, SessionOption } from "../../../../generated/gateway/types.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
-import type { ModelEndpoint, ModelTraits } from "../requests/model-request.ts";
+import type { ModelEndpoint, ModelTraits } from "../model-request.ts";
 import { effortAdvice } from "./model-entry.ts";
 import { PROVIDERS } from "./providers.ts";
 

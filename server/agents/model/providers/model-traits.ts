@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { ModelEndpoint, ModelTraits } from "../requests/model-request.ts";
+import type { ModelEndpoint, ModelTraits } from "../model-request.ts";
 import { withHeaders } from "./language-model.ts";
 import { OllamaApi } from "./ollama-api.ts";
 import { PROVIDERS, type Provider } from "./providers.ts";

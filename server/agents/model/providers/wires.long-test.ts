@@ -1,8 +1,8 @@
 import type { ModelMessage } from "ai";
 import { afterAll, expect, test } from "vitest";
 import { portableCallId, resultMessages } from "../model-messages.ts";
+import type { ModelAnswer, ModelPart, ModelRequest } from "../model-request.ts";
 import { ModelClient } from "../requests/model-client.ts";
-import type { ModelAnswer, ModelPart, ModelRequest } from "../requests/model-request.ts";
 import type { Api, ReceivedRequest, Reply, Step } from "../testing/model-endpoint.ts";
 import { startEndpoint } from "../testing/start-endpoint.ts";
 

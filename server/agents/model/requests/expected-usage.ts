@@ -1,5 +1,5 @@
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
-import type { ModelRequest } from "./model-request.ts";
+import type { ModelRequest } from "../model-request.ts";
 
 const BYTES_PER_TOKEN = 4;
 /** Tokens of an image. */

@@ -1,7 +1,6 @@
 import { Worker } from "node:worker_threads";
 import { PendingCalls } from "../../../../packages/async/pending-calls.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
-import { PROVIDERS } from "../providers/providers.ts";
 import type {
   FromModelThread,
   ModelAnswer,
@@ -12,7 +11,8 @@ import type {
   ModelRequest,
   ModelTraits,
   ToModelThread,
-} from "./model-request.ts";
+} from "../model-request.ts";
+import { PROVIDERS } from "../providers/providers.ts";
 
 const ENTRY = new URL("../../../core/storage/thread-entry.js", import.meta.url);
 const MODULE = new URL("./model.worker.ts", import.meta.url);

@@ -1,11 +1,11 @@
 import { parentPort } from "node:worker_threads";
-import { modelFailure } from "../failures/model-failure.ts";
-import { retryTransient } from "../failures/transient-retry.ts";
+import type { ModelRequest, ToModelThread } from "../model-request.ts";
 import { modelTraits } from "../providers/model-traits.ts";
 import { EndpointFetch } from "./endpoint-fetch.ts";
-import type { ModelRequest, ToModelThread } from "./model-request.ts";
+import { modelFailure } from "./model-failure.ts";
 import { Outbox } from "./outbox.ts";
 import { type PartSink, streamRequest } from "./stream-request.ts";
+import { retryTransient } from "./transient-retry.ts";
 
 /** Sends the requests of all model agents, so that reading their answers does not delay the gateway's main thread. */
 

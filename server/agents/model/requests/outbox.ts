@@ -1,4 +1,4 @@
-import type { FromModelThread, ModelEnd, ModelPart } from "./model-request.ts";
+import type { FromModelThread, ModelEnd, ModelPart } from "../model-request.ts";
 import type { PartSink } from "./stream-request.ts";
 
 /** Time for which parts are collected, in ms. Each message costs the main thread more than its text. */

@@ -1,9 +1,9 @@
 import type { AssistantModelMessage, ModelMessage } from "ai";
 import { expect, test } from "vitest";
-import { OMISSIONS, omit } from "../failures/omissions.ts";
 import { limitImages } from "../history/limit-images.ts";
 import { resultMessages, userMessage } from "../model-messages.ts";
-import type { ModelEndpoint } from "./model-request.ts";
+import type { ModelEndpoint } from "../model-request.ts";
+import { OMISSIONS, omit } from "../recovery/omissions.ts";
 import { requestMessages } from "./request-messages.ts";
 
 const ENDPOINT: ModelEndpoint = { api: "anthropic", url: "http://127.0.0.1", model: "m", key: "k", silenceMs: 1 };

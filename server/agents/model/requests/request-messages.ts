@@ -1,7 +1,7 @@
 import { createHash, type Hash } from "node:crypto";
 import type { AssistantModelMessage, ModelMessage } from "ai";
 import { portableCallId, userMessage } from "../model-messages.ts";
-import type { ModelEndpoint, ModelRequest } from "./model-request.ts";
+import type { ModelEndpoint, ModelRequest } from "../model-request.ts";
 
 type AnswerPart = Exclude<AssistantModelMessage["content"], string>[number];
 

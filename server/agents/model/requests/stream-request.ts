@@ -1,16 +1,16 @@
 import { randomUUID } from "node:crypto";
 import { type AssistantModelMessage, jsonSchema, type ModelMessage, streamText, type ToolSet, tool } from "ai";
 import { parsedJson } from "../../../core/util/parsed-json.ts";
-import { endpointLimit } from "../failures/endpoint-limit.ts";
-import { hasImages } from "../failures/omissions.ts";
-import { blamesContent, mayBlameContent, reasonIn } from "../failures/rejection.ts";
+import { hasImages } from "../model-messages.ts";
+import type { ModelAnswer, ModelCall, ModelPart, ModelRequest } from "../model-request.ts";
 import { languageModel } from "../providers/language-model.ts";
 import { PROVIDERS } from "../providers/providers.ts";
 import { toolInput } from "../tool-input.ts";
 import type { ToolDescription } from "../tools/tool-set.ts";
 import { CACHED, withCacheBreakpoints } from "./cache-breakpoints.ts";
 import { type EndpointFetch, isServerError, RejectionError, SilenceError } from "./endpoint-fetch.ts";
-import type { ModelAnswer, ModelCall, ModelPart, ModelRequest } from "./model-request.ts";
+import { endpointLimit } from "./endpoint-limit.ts";
+import { blamesContent, mayBlameContent, reasonIn } from "./rejection.ts";
 import { requestMessages } from "./request-messages.ts";
 
 /** Node.js closes connections that are silent for longer. */

@@ -4,7 +4,7 @@ import { type AgentContext, type AgentMemory, NO_PROVISIONS } from "../../runtim
 import type { TurnHost } from "../../runtime/turn-host.ts";
 import { RecordingOutput } from "../../testing/recording-output.ts";
 import { AgentState } from "../agent-state.ts";
-import { createTools, type ToolGroup } from "../tools/create-tools.ts";
+import { createTools, type ToolGroup } from "../create-tools.ts";
 import type { AgentModes } from "../tools/modes.ts";
 import type { ToolResult, ToolSet } from "../tools/tool-set.ts";
 

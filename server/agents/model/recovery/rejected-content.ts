@@ -1,6 +1,7 @@
 import type { ModelMessage } from "ai";
 import type { AgentState } from "../agent-state.ts";
-import { hasImages, NO_OMISSION, type Omission, omit } from "./omissions.ts";
+import { hasImages } from "../model-messages.ts";
+import { NO_OMISSION, type Omission, omit } from "./omissions.ts";
 
 /** Remembers which content of a session a model has rejected, so that later turns do not send it again. Another model receives it. */
 export class RejectedContent {

@@ -1,20 +1,20 @@
 import { randomUUID } from "node:crypto";
-import type { EnsembleAgent } from "../../../../generated/gateway/types.ts";
-import type { McpFailure } from "../../mcp/mcp-failure.ts";
-import { serversOf } from "../../mcp/session-servers.ts";
-import { minimalEnvironment } from "../../process/process-environment.ts";
-import { killStrays, markEnvironment } from "../../process/stray-processes.ts";
-import type { AgentContext } from "../../runtime/agent-runtime.ts";
-import type { AgentState } from "../agent-state.ts";
-import { McpTools } from "../mcp/mcp-tools.ts";
-import { AgentTools, type AgentToolsOptions, type ToolSource } from "./agent-tools.ts";
-import { commandTool } from "./command-tool.ts";
-import { fileTools } from "./file-tools.ts";
-import { AgentModes } from "./modes.ts";
-import { Permissions } from "./permissions.ts";
-import type { Tool } from "./tool.ts";
-import type { ToolSet } from "./tool-set.ts";
-import { WorkspaceFiles } from "./workspace-files.ts";
+import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
+import type { McpFailure } from "../mcp/mcp-failure.ts";
+import { serversOf } from "../mcp/session-servers.ts";
+import { minimalEnvironment } from "../process/process-environment.ts";
+import { killStrays, markEnvironment } from "../process/stray-processes.ts";
+import type { AgentContext } from "../runtime/agent-runtime.ts";
+import type { AgentState } from "./agent-state.ts";
+import { McpTools } from "./mcp/mcp-tools.ts";
+import { AgentTools, type AgentToolsOptions, type ToolSource } from "./tools/agent-tools.ts";
+import { commandTool } from "./tools/command-tool.ts";
+import { fileTools } from "./tools/file-tools.ts";
+import { AgentModes } from "./tools/modes.ts";
+import { Permissions } from "./tools/permissions.ts";
+import type { Tool } from "./tools/tool.ts";
+import type { ToolSet } from "./tools/tool-set.ts";
+import { WorkspaceFiles } from "./tools/workspace-files.ts";
 
 /** A group of tools that a catalogue entry can select. */
 export type ToolGroup = NonNullable<EnsembleAgent["tools"]>[number];

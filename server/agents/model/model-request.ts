@@ -1,8 +1,8 @@
 import type { ModelMessage } from "ai";
-import type { EnsembleAgent, ReasoningEffort } from "../../../../generated/gateway/types.ts";
-import type { TurnFailure } from "../../runtime/turn-outcome.ts";
-import type { EndpointLimit } from "../failures/endpoint-limit.ts";
-import type { ToolCall, ToolDescription } from "../tools/tool-set.ts";
+import type { EnsembleAgent, ReasoningEffort } from "../../../generated/gateway/types.ts";
+import type { TurnFailure } from "../runtime/turn-outcome.ts";
+import type { EndpointLimit } from "./requests/endpoint-limit.ts";
+import type { ToolCall, ToolDescription } from "./tools/tool-set.ts";
 
 /** Address of a language model. */
 export interface ModelEndpoint {

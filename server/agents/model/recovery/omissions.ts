@@ -1,5 +1,6 @@
 import type { ModelMessage } from "ai";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
+import { hasImages } from "../model-messages.ts";
 import { asForeign } from "../requests/request-messages.ts";
 
 const NO_IMAGE = "(An image was omitted, because the model's endpoint rejects the conversation with it.)";
@@ -32,11 +33,6 @@ export function omissionNotice({ images, unanswered, reasoning }: Omission): Age
   const kinds = [images !== "none" && "images", reasoning && "reasoning", unanswered && "unanswered input"].filter(Boolean);
   const description = `The model's endpoint did not accept the conversation until the gateway omitted: ${kinds.join(", ")}.`;
   return { type: "agent.notice", severity: "warning", title: "The model has not received all earlier content.", description };
-}
-
-/** Whether a conversation contains an image. */
-export function hasImages(messages: readonly ModelMessage[]): boolean {
-  return messages.some(({ content }) => typeof content !== "string" && content.some(({ type }) => type === "file"));
 }
 
 /**

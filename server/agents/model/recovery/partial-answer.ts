@@ -1,7 +1,7 @@
 import type { ModelMessage } from "ai";
 import type { TurnOutput } from "../../runtime/agent-runtime.ts";
 import { userMessage } from "../model-messages.ts";
-import type { ModelPart } from "../requests/model-request.ts";
+import type { ModelPart } from "../model-request.ts";
 
 const CONTINUE = `Your answer was cut off by a temporary error, and the user has seen it up to there. Continue exactly where it ends, \
 without repeating anything or mentioning the error. No tool call of that answer was run.`;

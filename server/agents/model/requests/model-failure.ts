@@ -3,11 +3,11 @@ import { BrokenCircuitError } from "cockatiel";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { parsedJson } from "../../../core/util/parsed-json.ts";
 import { blamesKey } from "../../runtime/blames-key.ts";
+import { hasImages } from "../model-messages.ts";
+import type { ModelFailure, ModelRequest } from "../model-request.ts";
 import { RedirectError, RejectionError, SilenceError } from "../requests/endpoint-fetch.ts";
-import type { ModelFailure, ModelRequest } from "../requests/model-request.ts";
 import { endpointError } from "./endpoint-error.ts";
 import { type EndpointLimit, endpointLimit } from "./endpoint-limit.ts";
-import { hasImages } from "./omissions.ts";
 import { blamesContent, FILTERED, mayBlameContent, reasonIn, TOO_LONG } from "./rejection.ts";
 
 const SERVER_ERROR = 500;
