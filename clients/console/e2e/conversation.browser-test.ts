@@ -179,6 +179,7 @@ test("a gateway that is killed in the middle of a turn and returns leaves the pa
   await page.locator(".turn.finished", { hasText: "/plan later" }).getByText("Done").waitFor();
   const fresh = await openConsole(browser, page.url());
   await fresh.page.locator(".turn.finished", { hasText: "/plan later" }).getByText("Done").waitFor();
-  expect(await conversationOf(page)).toBe(await conversationOf(fresh.page));
+  // The code of diffs loads later.
+  await expect.poll(() => conversationOf(fresh.page)).toBe(await conversationOf(page));
   expect(fresh.complaints).toEqual([]);
 });
