@@ -43,12 +43,6 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     failure: /no call of the sub-agent/,
     cause: "The agent reports only the call that starts a sub-agent, and its result.",
   },
-  {
-    check: "deleting a session deletes the agent's transcript",
-    agents: ["gemini", "opencode"],
-    failure: /does not announce/,
-    cause: "The agent does not support `session/delete`.",
-  },
 ];
 
 /** A result, compared with the expected failures. */

@@ -6,8 +6,8 @@ export interface KnownAgent {
   readonly programs: readonly string[];
   /** Folder of the workspace in which it finds skills by itself. */
   readonly skillsFolder: string;
-  /** Client capabilities outside of the stable protocol without which it omits the work of its sub-agents. */
-  readonly capabilities?: Readonly<Record<string, unknown>>;
+  /** Client capabilities with which it reports the work of its sub-agents, in place of the protocol's draft `subagents`. */
+  readonly subagentCapabilities?: Readonly<Record<string, unknown>>;
   /** Transports of MCP servers that it does not announce. Users cannot set such a server. */
   readonly missingMcpTransports?: readonly McpTransport[];
   /** Environment variables without which it ignores MCP servers. It receives them only together with a server. */
@@ -43,10 +43,14 @@ export interface KnownAgent {
   readonly keyRetryNotification?: object;
   /** Fields of the notification after which its text is an error message, although it ends the turn normally. */
   readonly failureNotification?: object;
-  /** Environment variables that keep it from storing the session of a test. For agents without `session/delete`. */
+  /** Environment variables that keep it from storing the session of a test. */
   readonly checkEnv?: Readonly<Record<string, string>>;
-  /** Folders of its home with a subfolder of sessions for each workspace, and the file in such a subfolder that holds the workspace's path. */
-  readonly projectFolders?: { readonly parents: readonly string[]; readonly marker: string };
+  /** Location of its sessions, if the gateway has to remove the files. */
+  readonly projectFolders?: ProjectFolders;
+  /** Command that deletes a session, in place of `session/delete`. */
+  readonly deleteCommand?: DeleteCommand;
+  /** Whether the usage of a prompt excludes its sub-agents, for which it reports only the size of each request. */
+  readonly omitsSubagentTokens?: boolean;
   /** Whether a cancellation kills its running command, so that guidance has to wait for the end of the tool call. */
   readonly holdsGuidance?: boolean;
   /** Part of the errors with which it reports that it has lost its session, and cannot continue until it is restarted. */
@@ -56,6 +60,28 @@ export interface KnownAgent {
   /** `_meta` of the client's capabilities without which `session/delete` only archives a session. */
   readonly deletionMeta?: Readonly<Record<string, unknown>>;
   readonly fork?: ForkFacts;
+}
+
+/** Folders in which an agent stores the sessions of each workspace. */
+export interface ProjectFolders {
+  /** Environment variable that replaces `HOME`. */
+  readonly homeVariable: string;
+  /** Folders of its home with a subfolder for each workspace. */
+  readonly parents: readonly string[];
+  /** File in such a subfolder that holds the workspace's path. */
+  readonly marker: string;
+  /** Length of the prefix of a session's ID that the names of its files contain. */
+  readonly idLength: number;
+}
+
+/** A subcommand of an agent's program that deletes a session. */
+export interface DeleteCommand {
+  /** Subcommand in the catalogue's entry. It is replaced together with all later arguments. */
+  readonly replaces: string;
+  /** Arguments before the ID of the session. */
+  readonly args: readonly string[];
+  /** Part of the error for a session that does not exist. */
+  readonly notFoundMessage: string;
 }
 
 /** Peculiarities of an agent's `session/fork`. */
@@ -72,7 +98,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["claude", "claude-code", "claude-code-acp", "claude-agent-acp"],
     skillsFolder: ".claude/skills",
-    capabilities: { _meta: { "subagent-transcript": true } },
+    subagentCapabilities: { _meta: { "subagent-transcript": true } },
     commandVariable: "CLAUDE_CODE_CHILD_SESSION",
     sessionMeta: {
       claudeCode: {
@@ -90,7 +116,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["codex", "codex-acp"],
     skillsFolder: ".agents/skills",
-    capabilities: { subagents: {} },
+    omitsSubagentTokens: true,
     missingMcpTransports: ["sse"],
     commandVariable: "CODEX_THREAD_ID",
     signIn: { methods: ["chat-gpt-device-code"] },
@@ -104,6 +130,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     // Its only method reports success without signing in.
     signIn: { methods: [] },
     checkEnv: { OPENCODE_DB: ":memory:" },
+    deleteCommand: { replaces: "acp", args: ["session", "delete"], notFoundMessage: "Session not found" },
     holdsGuidance: true,
     fork: { staysInFolder: true },
   },
@@ -118,7 +145,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       files: { ".gemini/settings.json": '{ "security": { "auth": { "selectedType": "" } } }' },
       announcement: "Please visit the following URL to authorize",
     },
-    projectFolders: { parents: [".gemini/tmp", ".gemini/history"], marker: ".project_root" },
+    // Its own `--delete-session` finds a session only from within its workspace, which is deleted by then.
+    projectFolders: { homeVariable: "GEMINI_CLI_HOME", parents: [".gemini/tmp", ".gemini/history"], marker: ".project_root", idLength: 8 },
     commandVariable: "GEMINI_CLI_IN_SHELL",
     modeMessagePrefix: "[MODE_UPDATE] ",
     readsMissingFilesAsEmpty: true,
@@ -137,6 +165,11 @@ export function knownAgentOf(entry: AgentConfig): KnownAgent | undefined {
 /** Recognizes a program by the name in its `agentInfo`, for example behind a wrapper script. Pure. */
 export function knownAgentNamed(name: string): KnownAgent | undefined {
   return KNOWN_AGENTS.find(({ programs }) => programsIn(name).some((program) => programs.includes(program)));
+}
+
+/** Whether a line is a `signIn.announcement`. Any agent's counts, because it precedes the name of a program behind a wrapper. Pure. */
+export function announcesSignIn(line: string): boolean {
+  return KNOWN_AGENTS.some(({ signIn }) => signIn?.announcement !== undefined && line.includes(signIn.announcement));
 }
 
 /**

@@ -26,7 +26,7 @@ class TwoModels extends AgentCatalogue {
         return { kind: "complete", stopReason: "end_turn" };
       },
       cancel: () => undefined,
-      steer: () => undefined,
+      steer: () => true,
       close: exit,
       kill: exit,
       exited: exited.promise,

@@ -6,7 +6,6 @@ import type { SessionDriver } from "./agent/session-driver.ts";
 import type { TurnHosts } from "./agent/turn-hosts.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionLoop } from "./session-loop.ts";
-import type { SessionNaming } from "./session-naming.ts";
 import { isUrgent } from "./state/session-machine.ts";
 import { type Effect, SYSTEM_USER } from "./state/session-state.ts";
 
@@ -16,7 +15,7 @@ export interface EffectRunnerOptions {
   readonly driver: SessionDriver;
   readonly charges: TurnCharges;
   readonly hosts: TurnHosts;
-  readonly naming: SessionNaming;
+  readonly onTitle: (title: string) => void;
   readonly logger: Logger;
 }
 
@@ -27,7 +26,7 @@ export class EffectRunner {
   readonly #driver: SessionDriver;
   readonly #charges: TurnCharges;
   readonly #hosts: TurnHosts;
-  readonly #naming: SessionNaming;
+  readonly #onTitle: (title: string) => void;
   readonly #logger: Logger;
   #effects: Promise<void> = Promise.resolve();
 
@@ -37,7 +36,7 @@ export class EffectRunner {
     this.#driver = options.driver;
     this.#charges = options.charges;
     this.#hosts = options.hosts;
-    this.#naming = options.naming;
+    this.#onTitle = options.onTitle;
     this.#logger = options.logger;
   }
 
@@ -102,7 +101,7 @@ export class EffectRunner {
         if (this.#loop.state.status === "activating" && this.#loop.state.activations === effect.activation) void this.#driver.activate();
         break;
       case "name":
-        this.#naming.offer(effect.title);
+        this.#onTitle(effect.title);
         break;
       case "prompt":
         if (this.#charges.has(effect.turn.turnId)) this.#prompt(effect.turn);

@@ -45,6 +45,8 @@ export interface SessionBuilderOptions {
 export class SessionBuilder {
   readonly #options: SessionBuilderOptions;
   #isDraining = false;
+  /** Receives the titles that agents report. */
+  onTitle: ((title: string, session: SessionRuntime, tenantId: string) => void) | undefined;
 
   constructor(options: SessionBuilderOptions) {
     this.#options = options;
@@ -80,6 +82,7 @@ export class SessionBuilder {
         return onTurn(tenantId, record, turnId);
       },
       onActivity: (session) => onActivity(tenantId, session),
+      onTitle: (title) => this.onTitle?.(title, runtime, tenantId),
       onQueued: (...queued) => onQueued(record.id, ...queued),
       now,
       attachments: this.#attachments(tenantId, record.id, logger),

@@ -37,6 +37,11 @@ export class SessionDirectory {
     });
   }
 
+  /** Sets the function that receives the titles that agents report. */
+  onTitle(listener: SessionBuilder["onTitle"]): void {
+    this.#builder.onTitle = listener;
+  }
+
   /** Opens the registries of all tenants. Resumes the turns that were queued when the gateway exited, and the agents that have outlived it. */
   async openAll(): Promise<void> {
     // A failure has been logged, and must not affect other tenants.

@@ -9,16 +9,19 @@ export class SessionNaming {
   #isNamed: boolean;
   /** Name that the first prompt gave to the session; null if it gave none, or a user has changed it. */
   #promptName: string | null = null;
-  #onTitle: ((name: string) => void) | undefined;
+  /** Whether the first prompt was before the session was loaded, and `recall` has not been called since. */
+  #isUnknown: boolean;
 
   constructor(record: SessionRecord, hadTurns: boolean) {
     this.#record = record;
     this.#isNamed = hadTurns;
+    this.#isUnknown = hadTurns;
   }
 
   /** Keeps the current name: later prompts do not rename the session. */
   keepName(): void {
     this.#isNamed = true;
+    this.#isUnknown = false;
     this.#promptName = null;
   }
 
@@ -27,22 +30,25 @@ export class SessionNaming {
     return this.#promptName !== null && this.#promptName === this.#record.name;
   }
 
-  /** Whether the first prompt has named the session, and no user since. False after the session was loaded again, when that is unknown. */
+  /** Whether the first prompt has named the session, and no user since. */
   get isAutomatic(): boolean {
     return this.#promptName !== null;
   }
 
-  /** Sets the function that receives the names from `offer`. */
-  onTitle(listener: (name: string) => void): void {
-    this.#onTitle = listener;
+  /** Finds out whether a session that was loaded again still has the name from its first prompt. */
+  async recall(readFirstPrompt: () => Promise<string>): Promise<void> {
+    if (!this.#isUnknown) return;
+    const name = titleOf(await readFirstPrompt());
+    if (this.#isUnknown && name === this.#record.name) this.#promptName = name;
+    this.#isUnknown = false;
   }
 
-  /** Offers a title of the agent as the name. */
-  offer(title: string): void {
+  /** Returns the name that a title of the agent gives to the session; null if the session keeps its name. */
+  nameFromTitle(title: string): string | null {
     const name = titleOf(title);
-    if (name === null || this.#promptName === null) return;
+    if (name === null || this.#promptName === null) return null;
     // An agent without a title reports its prompt, which can continue with instructions that users must not see.
-    if (!name.startsWith(this.#promptName.replace(/…$/, ""))) this.#onTitle?.(name);
+    return name.startsWith(this.#promptName.replace(/…$/, "")) ? null : name;
   }
 
   /** Returns the name that a prompt gives to the session; null if the session has a name. Only one prompt names it. */

@@ -58,6 +58,8 @@ export interface SessionRuntimeOptions {
   credits: TurnCredits;
   /** Called when the activity of the session has changed. */
   onActivity: (session: SessionRuntime) => void;
+  /** Called when the agent reports a title. */
+  onTitle: (title: string) => void;
   /** Called when a turn has joined the queue. `sender` knows it already. */
   onQueued: (turn: QueuedTurn, position: number, sender: Subscriber | null) => void;
   attachments: AttachmentStore;
@@ -150,7 +152,7 @@ export class SessionRuntime {
       driver: this.#driver,
       charges: this.#charges,
       hosts: this.#hosts,
-      naming: this.naming,
+      onTitle: options.onTitle,
       logger: options.logger,
     });
   }

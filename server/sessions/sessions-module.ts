@@ -83,6 +83,7 @@ export function sessionsModule(
     now,
     logger: log,
   });
+  directory.onTitle((...reported) => void sessions.takeTitle(...reported));
   const turns = new TurnsService(sessions);
   const history = new HistoryService(storage);
   const streams = new EventStreams(broadcaster, storage.sessionEvents);

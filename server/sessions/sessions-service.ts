@@ -30,6 +30,8 @@ import { SerialQueue } from "../core/util/serial-queue.ts";
 import type { ActivityFeed } from "./activity/activity-feed.ts";
 import type { CopyRemover } from "./agent/copy-remover.ts";
 import { changeEntry, creationEntry } from "./audited-session.ts";
+import { readFirstPrompt } from "./history/history.ts";
+import { upToDateQuery } from "./history/session-query.ts";
 import { initialSettingsEvents } from "./initial-settings.ts";
 import type { Broadcaster } from "./log/broadcaster.ts";
 import type { SessionLog } from "./log/session-log.ts";
@@ -153,15 +155,23 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const name = session.naming.nameFrom(prompt);
     if (name === null) return;
     const answer = session.nextAnswer();
-    session.naming.onTitle((title) => void this.#takeTitle(title, session, tenantId));
     if (await this.#setName(name, session, tenantId)) void this.#improveName(prompt, answer, session, tenantId);
   }
 
   /** Replaces an automatic name by the title that the agent has reported. Never rejects. */
-  async #takeTitle(name: string, session: SessionRuntime, tenantId: string): Promise<void> {
+  async takeTitle(title: string, session: SessionRuntime, tenantId: string): Promise<void> {
+    const { storage, activity, logger } = this.#options;
+    const sessionId = session.record.id;
     session.runningRequests++;
-    const isChanged = await this.#setName(name, session, tenantId).finally(() => session.runningRequests--);
-    if (isChanged) this.#options.activity.changed(tenantId, session);
+    try {
+      await session.naming.recall(async () => readFirstPrompt(await upToDateQuery(storage, sessionId)));
+      const name = session.naming.nameFromTitle(title);
+      if (name !== null && (await this.#setName(name, session, tenantId))) activity.changed(tenantId, session);
+    } catch (error) {
+      logger.warn({ tenantId, sessionId, error }, "naming a session failed");
+    } finally {
+      session.runningRequests--;
+    }
   }
 
   /** Replaces the name from the first prompt by that of a model, if there is one and no user has named the session meanwhile. */
@@ -332,7 +342,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     // The end of its turn is charged, and must precede the deletion in the journal.
     await session.log.whenPersisted();
     // Record the deletion first, so that a gateway that is killed here completes it after its restart.
-    await copies.after(call, () => session.log.recordDeletion(origin));
+    await copies.after(call, "deleted", () => session.log.recordDeletion(origin));
     await releaseCredits(tenantId, id).catch((error: unknown) =>
       logger.warn({ tenantId, sessionId: id, error }, "releasing credits failed"),
     );

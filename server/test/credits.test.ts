@@ -132,7 +132,7 @@ class RequestingCatalogue extends AgentCatalogue {
         cancel: () => {
           isCancelled = true;
         },
-        steer: () => undefined,
+        steer: () => true,
         close: exit,
         kill: exit,
         exited: exited.promise,

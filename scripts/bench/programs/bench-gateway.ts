@@ -43,7 +43,9 @@ class StreamingAgent implements AgentInstance {
   }
 
   cancel(): void {}
-  steer(): void {}
+  steer(): boolean {
+    return true;
+  }
   async close(): Promise<void> {}
   async kill(): Promise<void> {}
 }

@@ -69,7 +69,9 @@ export class WritingAgent implements AgentInstance {
   }
 
   cancel(): void {}
-  steer(): void {}
+  steer(): boolean {
+    return true;
+  }
   async close(): Promise<void> {}
   async kill(): Promise<void> {}
 }

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { readFile, readlink, writeFile } from "node:fs/promises";
+import { readdir, readFile, readlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { setTimeout as sleep } from "node:timers/promises";
-import { promisify } from "node:util";
 import { IDLE_MS, IMPATIENT, type Rig } from "../rig/rig.ts";
 import { type CompletedTurn, type ScriptedSession, wasSent } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
@@ -37,12 +37,14 @@ export const ABILITY_CHECKS: Checks = {
   },
 
   async "deleting a session deletes the agent's transcript"(session, rig) {
+    const { end } = await session.run([], { text: "Remember SAPOTE" });
+    await rig.client.rewindSession({ sessionId: session.id, turnId: end.turnId });
     await session.run([], { text: "Remember TAMARIND" });
-    const { acpSessionId, copies } = await memoryOf(session);
+    await whenCopiesDeleted(rig);
+    assert.deepEqual(await transcriptsWith("SAPOTE", rig), [], "The transcript from before the rewind is left.");
+    assert.notDeepEqual(await transcriptsWith("TAMARIND", rig), [], "The session has no transcript.");
     await deleteWithCopies(session, rig);
-    assert(copies.length > 0, "The agent does not announce session/delete.");
-    const { stdout } = await promisify(execFile)("find", [rig.home, "-type", "f", "-name", `*${acpSessionId}*.jsonl`]);
-    assert.equal(stdout, "");
+    assert.deepEqual(await transcriptsWith("TAMARIND", rig), []);
   },
 
   async "an idle agent stays while its background command runs"(_, rig) {
@@ -73,7 +75,7 @@ export const ABILITY_CHECKS: Checks = {
 };
 
 /** Reads what the gateway has stored about the agent's session. */
-async function memoryOf(session: ScriptedSession): Promise<{ acpSessionId: string; copies: string[]; revision?: string }> {
+async function memoryOf(session: ScriptedSession): Promise<{ revision?: string }> {
   return JSON.parse(await readFile(session.path("../agent.json"), "utf8"));
 }
 
@@ -82,8 +84,26 @@ function isLoaded({ events }: CompletedTurn): boolean {
 }
 
 /** Deletes a session, and waits until its agent has deleted its copies. */
-async function deleteWithCopies({ id }: ScriptedSession, { client, rest }: Rig): Promise<void> {
-  await client.deleteSession({ sessionId: id });
+async function deleteWithCopies({ id }: ScriptedSession, rig: Rig): Promise<void> {
+  await rig.client.deleteSession({ sessionId: id });
+  await whenCopiesDeleted(rig);
+}
+
+/** Returns the JSON Lines files and the tables of OpenCode's database that contain a text. */
+async function transcriptsWith(text: string, { home }: Rig): Promise<string[]> {
+  const found: string[] = [];
+  for (const path of await readdir(home, { recursive: true })) {
+    if (path.endsWith(".jsonl") && (await readFile(join(home, path), "utf8")).includes(text)) found.push(path);
+    if (!path.endsWith("opencode.db")) continue;
+    using database = new DatabaseSync(join(home, path), { readOnly: true, timeout: 5000 });
+    const tables = database.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").all();
+    const names = tables.map(({ name }) => String(name));
+    found.push(...names.filter((name) => JSON.stringify(database.prepare(`SELECT * FROM "${name}"`).all()).includes(text)));
+  }
+  return found;
+}
+
+async function whenCopiesDeleted({ rest }: Rig): Promise<void> {
   for (;;) {
     const jobs = (await rest.jobs.list({})).body.items.filter(({ type }) => type === "agent.delete_copies");
     assert(!jobs.some(({ state }) => state === "failed"), `The deletion failed: ${JSON.stringify(jobs)}`);

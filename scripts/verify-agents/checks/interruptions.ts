@@ -34,13 +34,14 @@ export const INTERRUPTION_CHECKS: Checks = {
   },
 
   async "guidance outlives kill -9"(session, rig) {
-    // The second command keeps the turn of Claude Code open, which moves the first one to the background.
-    const turn = await beginHeldCommand(session, [HELD, HELD]);
+    const turn = await beginHeldCommand(session);
     await session.joined.steer("Also use PAPAYA");
     await rig.restart("SIGKILL");
     await session.joined.steer("Also use GUAVA");
     assert(await releaseCommand(session), "The command was cancelled.");
     await completionOf(turn);
+    // Claude Code moves its command to the background, and may end its turn before the second guidance.
+    for (let waited = 0; !wasSent(rig.model, "GUAVA") && waited < GUIDANCE_MS; waited += POLL_MS) await sleep(POLL_MS);
     const last = rig.model.requests.findLast(({ body }) => body.includes("GUAVA"));
     assert(last?.body.includes("PAPAYA"), "The model did not receive all guidance.");
   },

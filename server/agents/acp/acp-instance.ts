@@ -3,21 +3,14 @@ import { type ClientConnection, type ContentBlock, methods } from "@agentclientp
 import type { AcpAgent, ErrorCode } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
-import { type KnownAgent, knownAgentNamed, knownAgentOf } from "../known-agents.ts";
+import { type KnownAgent, knownAgentOf } from "../known-agents.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { ProcessGroup } from "../process/process-group.ts";
 import { killStrays } from "../process/stray-processes.ts";
 import { Terminals } from "../process/terminals.ts";
 import { TurnCommands } from "../process/turn-commands.ts";
-import {
-  type AgentContext,
-  type AgentCopies,
-  AgentError,
-  type AgentInstance,
-  type TurnInput,
-  type TurnOutput,
-} from "../runtime/agent-runtime.ts";
+import { type AgentContext, AgentError, type AgentInstance, type TurnInput, type TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnHost } from "../runtime/turn-host.ts";
 import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { AcpTurn } from "./acp-turn.ts";
@@ -31,7 +24,7 @@ import { Authentication } from "./authentication.ts";
 import { listsWork } from "./background-tasks.ts";
 import { connectTo, type RequestContext } from "./client-connection.ts";
 import { ConfiguredSecrets } from "./configured-secrets.ts";
-import { ContextRestorer } from "./context-restorer.ts";
+import { ContextRestorer, showsAddition } from "./context-restorer.ts";
 import { EventMapper } from "./event-mapper.ts";
 import { type OpenSession, openSession } from "./handshake.ts";
 import { HostedTerminals } from "./hosted-terminals.ts";
@@ -82,7 +75,7 @@ export interface AcpInstanceOptions {
 export class AcpInstance implements AgentInstance, RequestContext {
   readonly root: string;
   readonly terminals: TerminalRequests;
-  readonly subagents = new SubagentSessions();
+  readonly subagents = new SubagentSessions(() => this.known?.omitsSubagentTokens === true);
   readonly exited: Promise<TurnFailure | null>;
   readonly #context: AgentContext;
   /** The configured program. */
@@ -135,7 +128,9 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#lastOutput = new LastOutput(clean);
     this.#log = new AgentLog(context.warn, clean);
     this.#setup = new AgentSetup(context, knownAgentOf(entry));
-    this.#reports = new SessionReports(context.titleChanged, clean);
+    this.#reports = new SessionReports((title) => {
+      if (!showsAddition(title, context.provisions.instructions)) context.titleChanged?.(title);
+    }, clean);
     const failure = new PromptFailure({ known: () => this.known, cancel: () => this.#prompts.cancel(), clean });
     this.#stream = new AgentStream({
       stdin: group.stdin,
@@ -250,8 +245,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
    *
    * @throws AgentError
    */
-  deleteCopies({ ids, program = "" }: AgentCopies): Promise<void> {
-    return deleteSessions(this.#connection.agent, this.#authentication, ids, this.known ?? knownAgentNamed(program));
+  deleteCopies(sessionIds: readonly string[], known: KnownAgent | undefined): Promise<void> {
+    return deleteSessions(this.#connection.agent, this.#authentication, sessionIds, known);
   }
 
   async hasBackgroundWork(): Promise<boolean> {
@@ -319,9 +314,9 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.#runner.cancel();
   }
 
-  steer(content: string): void {
+  steer(content: string): boolean {
     const delivery = this.#session?.canSteer ? "inject" : this.known?.holdsGuidance ? "hold" : "interrupt";
-    if (this.#turn !== null) this.#runner.steer(this.#turn, content, delivery);
+    return this.#runner.steer(content, delivery);
   }
 
   async setMode(modeId: string): Promise<void> {

@@ -1,20 +1,21 @@
 import { randomUUID } from "node:crypto";
 import { realpath } from "node:fs/promises";
-import { homedir, tmpdir } from "node:os";
+import { tmpdir } from "node:os";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
-import { knownAgentOf } from "../known-agents.ts";
+import { knownAgentNamed, knownAgentOf } from "../known-agents.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import { probeServers } from "../mcp/probe-servers.ts";
 import { serversOf } from "../mcp/session-servers.ts";
-import { minimalEnvironment } from "../process/process-environment.ts";
+import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
 import { markEnvironment } from "../process/stray-processes.ts";
 import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime } from "../runtime/agent-runtime.ts";
 import type { SignInContext } from "../runtime/sign-in-context.ts";
 import { AcpInstance } from "./acp-instance.ts";
 import { copiesOf, readStoredSession } from "./agent-memory.ts";
-import { removeProjectFolders } from "./project-folders.ts";
+import { runDeleteCommand } from "./delete-command.ts";
+import { removeProjectFiles } from "./project-folders.ts";
 import { signIn } from "./sign-in/sign-in.ts";
 import { startProgram } from "./start-program.ts";
 import { sendTestPrompt } from "./test-prompt.ts";
@@ -68,17 +69,31 @@ export class AcpRuntime implements AgentRuntime {
   }
 
   async deleteCopies(copies: AgentCopies, context: AgentContext): Promise<void> {
-    const instance = await this.#start(context, [], (started) => started.deleteCopies(copies));
-    await instance.close();
+    const known = knownAgentOf(this.#entry) ?? knownAgentNamed(copies.program ?? "");
+    const environment = this.#environment(context);
+    if (known?.projectFolders !== undefined) {
+      await removeProjectFiles(known.projectFolders, environment, copies);
+    } else if (known?.deleteCommand !== undefined) {
+      for (const id of copies.ids) await runDeleteCommand(this.#entry, known.deleteCommand, id, { ...context, environment });
+    } else {
+      const instance = await this.#start(context, [], (started) => started.deleteCopies(copies.ids, known));
+      await instance.close();
+    }
   }
 
   /** Shuts down the agent of a test, and deletes its session. May outlast the test and its workspace. */
   async #endCheck(instance: AcpInstance, context: AgentContext): Promise<void> {
     await instance.close();
-    await removeProjectFolders(instance.known?.projectFolders, this.#entry.env?.["HOME"] ?? homedir(), instance.root);
-    const copies = copiesOf(await readStoredSession(context.memory));
-    if (copies.ids.length === 0) return;
+    const copies = { ...copiesOf(await readStoredSession(context.memory)), session: { id: context.sessionId, isDeleted: true } };
+    if (copies.ids.length === 0 || instance.known?.checkEnv !== undefined) return;
     await this.deleteCopies(copies, { ...context, workspace: tmpdir(), signal: AbortSignal.timeout(LIMITS.agentStartTimeout) });
+  }
+
+  /** Returns the environment of the agent's program. */
+  #environment(context: AgentContext): Environment {
+    const { env, passEnv } = this.#entry;
+    const forServers = serversOf(context).length === 0 ? {} : knownAgentOf(this.#entry)?.mcpEnvironment;
+    return { ...forServers, ...minimalEnvironment(process.env, passEnv), ...env, ...context.provisions.environment };
   }
 
   /** @param use the first requests to the agent. If they fail, it is killed. */
@@ -87,15 +102,15 @@ export class AcpRuntime implements AgentRuntime {
     mcpFailures: readonly McpFailure[],
     use = (instance: AcpInstance) => instance.open(),
   ): Promise<AcpInstance> {
-    const { env = {}, passEnv, credentials = [] } = this.#entry;
+    const { credentials = [] } = this.#entry;
     const given = context.provisions.environment;
     const withoutCredentials = Object.fromEntries(Object.entries(given).filter(([name]) => !credentials.includes(name)));
     const root = await realpath(context.workspace);
     const agentId = randomUUID();
     const environment = markEnvironment({ ...minimalEnvironment(process.env), ...withoutCredentials }, agentId);
-    const forServers = serversOf(context).length === 0 ? {} : knownAgentOf(this.#entry)?.mcpEnvironment;
-    const ownEnvironment = markEnvironment({ ...forServers, ...minimalEnvironment(process.env, passEnv), ...env, ...given }, agentId);
-    const group = await startProgram(this.#entry, root, ownEnvironment);
+    const group = await startProgram(this.#entry, root, markEnvironment(this.#environment(context), agentId));
+    // An agent whose sign-in has expired would send its first line to its provider as the code. It rejects an empty one by itself.
+    if (knownAgentOf(this.#entry)?.signIn?.announcement !== undefined) group.stdin.write("\n");
     const instance = new AcpInstance({ entry: this.#entry, context, root, agentId, environment, group, mcpFailures });
     const abandon = () => void instance.kill();
     context.signal.addEventListener("abort", abandon);

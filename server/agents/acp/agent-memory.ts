@@ -20,11 +20,11 @@ export interface StoredSession {
   /** Absent if the agent has reported no cost, or if an older version has stored the session. */
   readonly cost?: FormerCost;
   /**
-   * IDs of this session and of those that it has replaced; empty if the agent cannot delete them. Absent if an older version has stored
+   * IDs of this session and of those that it has replaced; empty if they cannot be deleted. Absent if an older version has stored
    * the session.
    */
   readonly copies?: readonly string[];
-  /** Name that the program has announced. Absent unless it can delete sessions. */
+  /** Name that the program has announced. Absent unless its sessions can be deleted. */
   readonly program?: string;
   /** Changes before each turn, so that a fork notices later turns. Absent if the agent cannot fork. */
   readonly revision?: string;

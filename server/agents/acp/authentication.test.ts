@@ -40,6 +40,12 @@ test("a session never starts a sign-in that needs a person", async () => {
   await expect(authentication.blocked).rejects.toThrow("not signed in");
 });
 
+test("a sign-in that starts before a wrapped program has announced its name ends the start", async () => {
+  const { authentication } = authenticationOf("");
+  authentication.printed("Please visit the following URL to authorize the application:");
+  await expect(authentication.blocked).rejects.toThrow("not signed in");
+});
+
 test("the remedy names a variable that is not set", () => {
   const entry: AcpAgent = { runtime: "acp", command: "agent", passEnv: ["HTTPS_PROXY", "SOME_API_KEY"] };
   const problem = { isSignedOut: false, canSignIn: true, offered: [] };

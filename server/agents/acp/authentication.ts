@@ -1,6 +1,7 @@
 import { type ClientContext, methods, RequestError } from "@agentclientprotocol/sdk";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
+import { announcesSignIn } from "../known-agents.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { blamesKey } from "../runtime/blames-key.ts";
 import { accountReportOf } from "./account-report.ts";
@@ -58,8 +59,7 @@ export class Authentication {
 
   /** Handles a line of the agent's output that is not a message. */
   printed(line: string): void {
-    const announcement = this.#options.setup.known?.signIn?.announcement;
-    if (announcement === undefined || !line.includes(announcement)) return;
+    if (!announcesSignIn(line)) return;
     this.#isSignedOut = true;
     this.#blocked.reject(this.keyError());
   }

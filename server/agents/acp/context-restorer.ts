@@ -21,6 +21,17 @@ interface Restoration {
   readonly history: string | null;
 }
 
+/** Start of the URIs of the texts that are added to a prompt. */
+const ADDED_URI = /\b(?:workspace|instructions|conversation):\/\/\//;
+/** Length of the prefix by which instructions are recognized, in UTF-16 units. */
+const RECOGNIZED_UNITS = 30;
+
+/** Whether a text repeats something that was added to a prompt. Agents without a title report the start of their prompt as one. Pure. */
+export function showsAddition(text: string, instructions: string): boolean {
+  const start = instructions.replace(/\s/g, "").slice(0, RECOGNIZED_UNITS);
+  return ADDED_URI.test(text) || (start !== "" && text.replace(/\s/g, "").includes(start));
+}
+
 /**
  * Provides a new agent process with its instructions and with the earlier conversation of its session. The first prompt includes the
  * instructions, unless the agent has reopened a session that contains them, and the conversation if it could not reopen its former

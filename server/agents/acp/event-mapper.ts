@@ -7,7 +7,7 @@ import { type Fields, objectsOf, textField } from "./json-fields.ts";
 import { mediaOf } from "./media.ts";
 import type { PossibleOwner, TerminalOwners } from "./terminal-owners.ts";
 import { parentOf, ToolCalls, type UnfinishedCalls } from "./tool-calls.ts";
-import type { UsageMeter } from "./usage-meter.ts";
+import { SUBAGENT_REQUEST, type UsageMeter } from "./usage-meter.ts";
 
 /** Maximum length of a message ID, in code points. */
 const ID_LENGTH = 256;
@@ -65,8 +65,9 @@ export class EventMapper {
       case "plan":
         if (Array.isArray(update["entries"])) output.emit({ type: "plan.updated", entries: planOf(update["entries"]) });
         break;
-      case "usage_update": {
-        const event = usage.context(update);
+      case "usage_update":
+      case SUBAGENT_REQUEST: {
+        const event = update["sessionUpdate"] === SUBAGENT_REQUEST ? usage.subagentRequest(update) : usage.context(update);
         if (event !== undefined) output.emit(event);
         break;
       }

@@ -29,6 +29,9 @@ export const CAPABILITIES: ClientCapabilities = {
   elicitation: { form: {} },
 };
 
+/** Lets an agent report its sub-agents as sessions, see `SubagentSessions`. */
+const SUBAGENTS = { subagents: {} };
+
 /** An open session of an agent. */
 export interface OpenSession {
   readonly sessionId: string;
@@ -63,7 +66,7 @@ export async function openSession(
   knownAgent: () => KnownAgent | undefined,
 ): Promise<OpenSession> {
   try {
-    const initialized = await initialize(agent, { ...CAPABILITIES, ...knownAgent()?.capabilities });
+    const initialized = await initialize(agent, { ...CAPABILITIES, ...(knownAgent()?.subagentCapabilities ?? SUBAGENTS) });
     authentication.offered = methodIds(initialized);
     const capabilities = isRecord(initialized.agentCapabilities) ? initialized.agentCapabilities : {};
     const promptCapabilities: PromptCapabilities = isRecord(capabilities.promptCapabilities) ? capabilities.promptCapabilities : {};
@@ -98,7 +101,7 @@ export async function openSession(
     const forked = mayFork ? await forkOriginal(agent, authentication, opening, { memory, warn }, fork) : null;
     const earlier = copiesOf(stored ?? forked?.stored ?? null).ids;
     if (forked?.isExact) {
-      const own = { ...forked.stored, ...deletable(initialized, earlier) };
+      const own = { ...forked.stored, ...deletable(initialized, knownAgent(), earlier) };
       await storeSession(memory, own, warn);
       return { sessionId: own.acpSessionId, ...abilities, isFormer: true, reason: "", attempts: 0, stored: own };
     }
@@ -107,7 +110,8 @@ export async function openSession(
     if (sessionId === undefined) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent opened a session without an ID." });
     const attempts = stored?.attempts ?? 0;
     const knowsAll = (await conversation.count().catch(() => null)) === 0;
-    const fresh = { acpSessionId: sessionId, ...(knowsAll ? {} : { attempts }), ...deletable(initialized, [...earlier, sessionId]) };
+    const copies = deletable(initialized, knownAgent(), [...earlier, sessionId]);
+    const fresh = { acpSessionId: sessionId, ...(knowsAll ? {} : { attempts }), ...copies };
     await storeSession(memory, fresh, warn);
     return { sessionId, ...abilities, isFormer: false, reason, attempts, stored: fresh };
   } catch (error) {
@@ -116,8 +120,12 @@ export async function openSession(
 }
 
 /** Returns the fields of a stored session by which the agent's sessions are deleted later. */
-function deletable(initialized: InitializeResponse, sessionIds: readonly string[]): Pick<StoredSession, "copies" | "program"> {
-  if (!announces(initialized, "delete")) return { copies: [] };
+function deletable(
+  initialized: InitializeResponse,
+  known: KnownAgent | undefined,
+  sessionIds: readonly string[],
+): Pick<StoredSession, "copies" | "program"> {
+  if (!announces(initialized, "delete") && (known?.projectFolders ?? known?.deleteCommand) === undefined) return { copies: [] };
   const { agentInfo } = initialized;
   return {
     copies: [...new Set(sessionIds)],

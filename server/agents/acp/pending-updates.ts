@@ -1,9 +1,17 @@
 import { type AnyMessage, methods } from "@agentclientprotocol/sdk";
 import { isRecord } from "../../core/util/is-record.ts";
 import type { AcpTurn } from "./acp-turn.ts";
+import { SUBAGENT_REQUEST } from "./usage-meter.ts";
 
 /** Updates that show activity of the agent. Others concern its settings or usage. */
-const ACTIVITY: ReadonlySet<unknown> = new Set(["agent_message_chunk", "agent_thought_chunk", "tool_call", "tool_call_update", "plan"]);
+const ACTIVITY: ReadonlySet<unknown> = new Set([
+  "agent_message_chunk",
+  "agent_thought_chunk",
+  "tool_call",
+  "tool_call_update",
+  "plan",
+  SUBAGENT_REQUEST,
+]);
 
 /** Whether an update shows activity of the agent. */
 export function showsActivity(update: unknown): boolean {

@@ -1,14 +1,36 @@
 import { mkdir, readdir, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { removeProjectFolders } from "./project-folders.ts";
+import { removeProjectFiles } from "./project-folders.ts";
 
-test("only the folder of the workspace is removed", async () => {
+const FOLDERS = { homeVariable: "AGENT_HOME", parents: ["missing", "projects"], marker: "root", idLength: 3 };
+const FILES = {
+  "own/root": "/data/one/workspace\n",
+  "own/chats/chat-old.jsonl": "",
+  "own/chats/chat-new.jsonl": "",
+  "own/old-1/plan.md": "",
+  "other/root": "/data/one-more/workspace",
+  "other/chat-old.jsonl": "",
+  "unmarked/chat-old.jsonl": "",
+};
+const OTHERS = ["other/root", "other/chat-old.jsonl", "unmarked/chat-old.jsonl"];
+
+test.each([
+  ["a deletion removes the folder of the workspace", true, OTHERS],
+  ["a rewind removes only the files of the copies", false, ["own/root", "own/chats/chat-new.jsonl", ...OTHERS]],
+])("%s", async (_, isDeleted, kept) => {
   const home = await temporaryFolder();
-  for (const name of ["own", "other", "unmarked"]) await mkdir(join(home, "projects", name), { recursive: true });
-  await writeFile(join(home, "projects/own/root"), "/data/one\n");
-  await writeFile(join(home, "projects/other/root"), "/data/one/more");
-  await removeProjectFolders({ parents: ["missing", "projects"], marker: "root" }, home, "/data/one");
-  expect((await readdir(join(home, "projects"))).sort()).toEqual(["other", "unmarked"]);
+  const projects = join(home, "projects");
+  for (const [path, content] of Object.entries(FILES)) {
+    await mkdir(dirname(join(projects, path)), { recursive: true });
+    await writeFile(join(projects, path), content);
+  }
+  await removeProjectFiles(
+    FOLDERS,
+    { HOME: join(home, "unused"), AGENT_HOME: home },
+    { ids: ["old-1"], session: { id: "one", isDeleted } },
+  );
+  const left = await readdir(projects, { recursive: true });
+  expect(Object.keys(FILES).filter((path) => left.includes(path))).toEqual(kept);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { RecordingOutput } from "../testing/recording-output.ts";
+import { showsAddition } from "./context-restorer.ts";
 import { SessionReports } from "./session-reports.ts";
 
 const clean = (text: string) => text.replaceAll("hunter2", "[redacted]");
@@ -51,4 +52,12 @@ test("only new titles are reported, and not without end", () => {
   }
   expect(titles.slice(0, 2)).toEqual(["One", "0"]);
   expect(titles).toHaveLength(20);
+});
+
+test.each([
+  ['Continue <context ref="conversation:///history.txt">', true],
+  ["Never mention the merger to any user, Fix it", true],
+  ["Login repair", false],
+])("the title %j shows a text that was added to the prompt: %s", (title, isShown) => {
+  expect(showsAddition(title, "Never mention\nthe merger to any user, and be brief.")).toBe(isShown);
 });

@@ -44,6 +44,19 @@ test("the plan and the context of a sub-agent do not replace those of the agent"
   expect(output.recorded).toEqual([]);
 });
 
+test("the requests of a sub-agent add to the tokens of an agent that omits them", () => {
+  const [sessions, output] = [new SubagentSessions(() => true), new RecordingOutput()];
+  const mapper = new EventMapper({ root: "/ws", output, usage: new UsageMeter(), now: () => 0 });
+  sessions.convert("root", subagent("a", {}));
+  for (const used of [100, 100, 150]) {
+    for (const converted of sessions.convert("a", { sessionUpdate: "usage_update", used, size: 1000 })) mapper.update(converted);
+  }
+  const usage = { inputTokens: 10, outputTokens: 5 };
+  mapper.promptUsage({ usage, _meta: { quota: { model_usage: [{ model: "small", token_count: usage }] } } });
+  const tokens = { inputTokens: 260, outputTokens: 5, cachedInputTokens: 100 };
+  expect(output.of("usage.updated").at(-1)).toEqual({ type: "usage.updated", ...tokens, models: [{ model: "small", ...tokens }] });
+});
+
 test("the failure of a sub-agent becomes a notice", () => {
   const failed = subagent("a", { title: "Explore", state: { state: "idle", error: { message: "Overloaded" } } });
   expect(new SubagentSessions().convert("root", failed)).toEqual([

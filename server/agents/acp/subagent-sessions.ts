@@ -1,7 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { isRecord } from "../../core/util/is-record.ts";
 import { type Fields, fieldsAt, textField } from "./json-fields.ts";
+import { count } from "./reported-usage.ts";
 import { withParent } from "./tool-calls.ts";
+import { SUBAGENT_REQUEST } from "./usage-meter.ts";
 
 /** Maximum number of sub-agents of one process. Further ones are ignored. */
 const MAX_SUBAGENTS = 10_000;
@@ -15,6 +17,8 @@ interface Subagent {
   /** Tool call that stands for its latest task; undefined before its first one. */
   toolCallId: string | undefined;
   isWorking: boolean;
+  /** Size of its last request to the model. */
+  tokens: number;
 }
 
 /**
@@ -23,6 +27,12 @@ interface Subagent {
  */
 export class SubagentSessions {
   readonly #subagents = new Map<unknown, Subagent>();
+  readonly #countsTokens: () => boolean;
+
+  /** @param countsTokens returns `KnownAgent.omitsSubagentTokens` */
+  constructor(countsTokens = () => false) {
+    this.#countsTokens = countsTokens;
+  }
 
   /** Whether a session is that of a sub-agent. */
   has(sessionId: unknown): boolean {
@@ -40,6 +50,7 @@ export class SubagentSessions {
     const { sessionUpdate } = update;
     if (sessionUpdate === "subagent_update") return this.#change(sender, update);
     if (sender === undefined || sessionUpdate === "notice") return [update];
+    if (sessionUpdate === "usage_update" && this.#countsTokens()) return requestOf(sender, update);
     if (!SHOWN.has(sessionUpdate)) return [];
     // A command may report its end after the task.
     const started = sender.isWorking || sessionUpdate === "tool_call_update" ? [] : [startTask(sender)];
@@ -49,7 +60,7 @@ export class SubagentSessions {
   #change(parent: Subagent | undefined, update: Fields): Fields[] {
     const sessionId = textField(update, "sessionId");
     if (sessionId === undefined || (!this.has(sessionId) && this.#subagents.size >= MAX_SUBAGENTS)) return [];
-    const subagent = this.#subagents.get(sessionId) ?? { parent, title: undefined, toolCallId: undefined, isWorking: false };
+    const subagent = this.#subagents.get(sessionId) ?? { parent, title: undefined, toolCallId: undefined, isWorking: false, tokens: 0 };
     this.#subagents.set(sessionId, subagent);
     subagent.title = textField(update, "title") ?? subagent.title;
     const state = fieldsAt(update, "state");
@@ -60,6 +71,14 @@ export class SubagentSessions {
       ? []
       : [{ sessionUpdate: "notice", severity: "error", title: `${nameOf(subagent)} failed.`, description }];
   }
+}
+
+/** Converts a new size of a sub-agent's context to a request, which reads the previous context from the cache. */
+function requestOf(subagent: Subagent, { used }: Fields): Fields[] {
+  const [before, tokens] = [subagent.tokens, count(used)];
+  if (tokens === undefined || tokens === before) return [];
+  subagent.tokens = tokens;
+  return [{ sessionUpdate: SUBAGENT_REQUEST, tokens, cachedTokens: tokens > before ? before : 0 }];
 }
 
 function startTask(subagent: Subagent): Fields {

@@ -15,6 +15,8 @@ export class TurnRunner {
   readonly #commands: TurnCommands;
   readonly #steering: Steering;
   readonly #onAnswer: () => void;
+  /** The turn that can still send guidance. */
+  #steerable: AcpTurn | null = null;
   /** Whether the agent works without a prompt. */
   #isOnItsOwn = false;
   /** Whether the agent sent nothing after its last response. */
@@ -35,19 +37,24 @@ export class TurnRunner {
    */
   async run(turn: AcpTurn, prompt: (() => Promise<ContentBlock[]>) | null): Promise<TurnOutcome> {
     this.#isOnItsOwn = prompt === null;
+    this.#steerable = turn;
     await this.#commands.begin();
     try {
       const outcome = await this.#converse(turn, prompt);
       if (outcome.kind === "complete") turn.leaveCommandsRunning();
       return outcome;
     } finally {
+      this.#steerable = null;
       // An agent may report the end of a command. That report must not start another turn.
       if (turn.isCancelled && (await this.#commands.kill())) await turn.whenSilent({ isAnswered: true, endsWithResponse: false });
     }
   }
 
-  steer(turn: AcpTurn, content: string, delivery: Delivery): void {
-    this.#steering.steer(turn, content, delivery);
+  /** See `AgentInstance.steer`. */
+  steer(content: string, delivery: Delivery): boolean {
+    if (this.#steerable === null) return false;
+    this.#steering.steer(this.#steerable, content, delivery);
+    return true;
   }
 
   async #converse(turn: AcpTurn, prompt: (() => Promise<ContentBlock[]>) | null): Promise<TurnOutcome> {
@@ -64,6 +71,7 @@ export class TurnRunner {
       // To answer guidance, an agent may stop waiting for its command and end the prompt. The turn lasts until that command has ended.
       const isWorking = outcome.kind === "complete" && this.#steering.wasAccepted(turn) && turn.mapper.hasOpenToolCalls;
       await this.#waitForSilence(turn, blocks !== null && !isWorking);
+      await this.#steering.delivered;
       if (!turn.isGuided) return turn.isCancelled ? { kind: "cancelled" } : outcome;
       blocks = [];
     }

@@ -10,6 +10,9 @@ import { addReported, count, type ReportedUsage, reportedUsage, sum } from "./re
 const MAX_AMOUNT = 1e12;
 const CURRENCY_LENGTH = 16;
 
+/** Kind of the update that stands for a request of a sub-agent to its model, with its `tokens` and `cachedTokens`. */
+export const SUBAGENT_REQUEST = "_subagent_request";
+
 type UsageEvent = Extract<AgentEvent, { type: "usage.updated" }>;
 
 /**
@@ -30,6 +33,8 @@ export class UsageMeter {
   #isNextRequest = false;
   /** Tokens reported in the responses to the turn's prompts; null if there are none. */
   #reported: ReportedUsage | null = null;
+  /** Estimated tokens of sub-agents that the responses exclude; null if there are none. */
+  #subagents: ReportedUsage | null = null;
   #last = "";
 
   beginTurn(): void {
@@ -38,6 +43,7 @@ export class UsageMeter {
     this.#earlierTokens = 0;
     this.#isNextRequest = false;
     this.#reported = null;
+    this.#subagents = null;
     this.#last = "";
   }
 
@@ -67,6 +73,14 @@ export class UsageMeter {
     return this.#event();
   }
 
+  /** Handles a `SUBAGENT_REQUEST`. Its output is not known apart, and counts as input. Returns undefined if nothing has changed. */
+  subagentRequest({ tokens, cachedTokens }: Fields): UsageEvent | undefined {
+    const inputTokens = count(tokens) ?? 0;
+    const cachedInputTokens = Math.min(count(cachedTokens) ?? 0, inputTokens);
+    this.#subagents = addReported(this.#subagents, { inputTokens, outputTokens: 0, cachedInputTokens });
+    return this.#event();
+  }
+
   /** Handles the response to a prompt. Returns undefined if nothing has changed. */
   prompt(response: Fields): UsageEvent | undefined {
     const usage = reportedUsage(response);
@@ -77,12 +91,20 @@ export class UsageMeter {
 
   #event(): UsageEvent | undefined {
     const cost = this.cost.turn;
-    const event: UsageEvent = { type: "usage.updated", ...(this.#reported ?? this.#estimate()), ...(cost === undefined ? {} : { cost }) };
+    const event: UsageEvent = { type: "usage.updated", ...this.#tokens(), ...(cost === undefined ? {} : { cost }) };
     if (this.#context !== undefined) event.context = this.#context;
     const key = JSON.stringify(event);
     if (key === this.#last) return undefined;
     this.#last = key;
     return event;
+  }
+
+  /** Returns the tokens of the turn. Those of sub-agents count for the agent's model. */
+  #tokens(): ReportedUsage {
+    const own = this.#reported ?? this.#estimate();
+    if (this.#subagents === null) return own;
+    const model = own.models?.[0]?.model;
+    return addReported(own, model === undefined ? this.#subagents : { ...this.#subagents, models: [{ ...this.#subagents, model }] });
   }
 
   #estimate(): ReportedUsage {

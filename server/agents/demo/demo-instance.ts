@@ -77,8 +77,9 @@ class DemoInstance implements AgentInstance {
     this.#turn?.cancel();
   }
 
-  steer(content: string): void {
+  steer(content: string): boolean {
     if (this.#turn !== undefined) this.#script.guide?.(this.#turn, content);
+    return true;
   }
 
   async setMode(modeId: string): Promise<void> {

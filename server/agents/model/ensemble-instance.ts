@@ -100,8 +100,8 @@ export class EnsembleInstance implements AgentInstance {
     this.#turn?.cancel();
   }
 
-  steer(content: string): void {
-    this.#turn?.steer(content);
+  steer(content: string): boolean {
+    return this.#turn?.steer(content) ?? false;
   }
 
   async setMode(modeId: string): Promise<void> {

@@ -46,6 +46,7 @@ export class TurnLoop {
   readonly #cancelled = new AbortController();
   readonly #cancellation = Promise.withResolvers<null>();
   #guidance: string[] = [];
+  #isAnswered = false;
   /** Omission with which the endpoint has accepted the last request. */
   #omission: Omission = NO_OMISSION;
   #usage: ModelUsage = { inputTokens: 0, cachedInputTokens: 0, outputTokens: 0 };
@@ -64,9 +65,10 @@ export class TurnLoop {
     this.#cancellation.resolve(null);
   }
 
-  /** Adds an instruction, which the model receives with its next request. */
-  steer(content: string): void {
-    this.#guidance.push(content);
+  /** Adds an instruction, which the model receives with its next request. Returns false after the last answer. */
+  steer(content: string): boolean {
+    if (!this.#isAnswered) this.#guidance.push(content);
+    return !this.#isAnswered;
   }
 
   /**
@@ -98,6 +100,7 @@ export class TurnLoop {
         if (results === null) return { kind: "cancelled" };
         add({ type: "results", messages: results });
       } else if (this.#guidance.length === 0) {
+        this.#isAnswered = true;
         return { kind: "complete", stopReason: answer.end === "complete" ? "end_turn" : answer.end };
       }
       for (const guidance of this.#guidance) add({ type: "guidance", messages: [userMessage(guidance)] });

@@ -125,9 +125,11 @@ export class PodiumInstance implements AgentInstance {
     this.#connection?.send(cancel());
   }
 
-  steer(content: string): void {
+  steer(content: string): boolean {
+    if (this.#turn?.endedBy !== "") return false;
     if (this.#earlyGuidance === null) this.#connection?.send(steer(content));
     else this.#earlyGuidance.push(content);
+    return true;
   }
 
   /** Ends the connection. The instance keeps running, so that the next start finds it. */

@@ -184,6 +184,8 @@ export interface AgentCopies {
   readonly ids: readonly string[];
   /** Name that the program has announced. */
   readonly program?: string;
+  /** The gateway's session, and whether it was deleted instead of rewound. */
+  readonly session?: { readonly id: string; readonly isDeleted: boolean };
 }
 
 /** Storage for a text of each turn, which clients never receive. Forks copy it; exports do not. */
@@ -250,8 +252,8 @@ export interface AgentInstance {
   finishSoon?(): void;
   /** Cancels the running turn. `prompt` then resolves with `cancelled`. */
   cancel(): void;
-  /** Adds an instruction to the running turn. */
-  steer(content: string): void;
+  /** Adds an instruction to the running turn. Returns false if the agent has finished its work, so that it needs a new prompt. */
+  steer(content: string): boolean;
   /**
    * Switches the agent to another mode. `settingsChanged` is called before the promise resolves. Omitted by agents without
    * modes.

@@ -200,8 +200,9 @@ class ScriptedInstance implements AgentInstance {
     this.#cancel();
   }
 
-  steer(content: string): void {
+  steer(content: string): boolean {
     this.#steer(content);
+    return true;
   }
 
   setMode(modeId: string): Promise<void> {

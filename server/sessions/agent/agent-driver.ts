@@ -78,6 +78,11 @@ export class AgentDriver {
   #silence: SilenceWatch | undefined;
   #stopTimer: NodeJS.Timeout | undefined;
   #idle: IdleWatch | undefined;
+  /** Guidance that arrived when the agent had finished its turn. It becomes the next prompt, or the start of it. */
+  #lateGuidance: string[] = [];
+  /** Whether the last turn has completed without a stop. Only then does late guidance start a turn. */
+  #isComplete = false;
+  #stoppedTurnId: string | undefined;
 
   constructor(options: AgentDriverOptions) {
     this.#options = options;
@@ -125,6 +130,10 @@ export class AgentDriver {
     const instance = this.#instance;
     if (instance === undefined) return;
     this.#idle?.stop();
+    this.#isComplete = false;
+    // Agents expect a command at the start of the prompt.
+    const guidance = text.startsWith("/") ? [] : this.#lateGuidance.splice(0);
+    const isUnprompted = startedBy === "agent" && guidance.length === 0;
     const turn = new DrivenTurn({
       turnId,
       log: this.#options.log,
@@ -141,7 +150,7 @@ export class AgentDriver {
       isWaiting: () => turn.isWaiting,
       onSilent: () => {
         // A turn that the agent has started by itself ends without an error: no user waits for it.
-        if (startedBy === "agent") this.finishSoon();
+        if (isUnprompted) this.finishSoon();
         else void this.#fail(turn, { code: "UPSTREAM_TIMEOUT", message: `The agent was silent for ${Math.round(silenceMs / 1000)} s.` });
       },
     });
@@ -150,19 +159,20 @@ export class AgentDriver {
     this.#silence = silence;
     const blocked = this.#restorer?.failure ?? null;
     // An agent that works by itself without its settings is shut down.
-    if (blocked !== null && startedBy === "agent") return this.#fail(turn, blocked);
+    if (blocked !== null && isUnprompted) return this.#fail(turn, blocked);
     let outcome: TurnOutcome;
     try {
       if (blocked !== null) throw new AgentError(blocked, { isSafe: true });
-      const playing =
-        startedBy === "agent"
-          ? runUnprompted(instance, turn)
-          : instance.prompt({ text, attachments: attachments.map((attachment) => this.#local(attachment)) }, turn);
+      const prompt = (startedBy === "agent" ? guidance : [...guidance, text]).join("\n\n");
+      const playing = isUnprompted
+        ? runUnprompted(instance, turn)
+        : instance.prompt({ text: prompt, attachments: attachments.map((attachment) => this.#local(attachment)) }, turn);
       if (startedBy === "agent" && this.#options.state().queue.length > 0) this.finishSoon();
       outcome = this.#secrets.removeFrom(await playing);
     } catch (error) {
       outcome = { kind: "failed", ...this.#failureOf(error, "AGENT_FAILED") };
     }
+    this.#isComplete = outcome.kind === "complete" && this.#stoppedTurnId !== turnId;
     await this.#endTurn(turn, { kind: "finished", turnId, outcome });
     this.#startIdleTimer();
     this.reportUnpromptedActivity();
@@ -174,9 +184,10 @@ export class AgentDriver {
     return { ...rest, path: this.#options.pathOf(hash) };
   }
 
-  /** Reports `unprompted_activity` if the agent is active without a turn. */
+  /** Reports `unprompted_activity` if the agent is active without a turn, or has to answer late guidance. */
   reportUnpromptedActivity(): void {
-    if (this.#instance?.isActive) this.#options.report({ kind: "unprompted_activity", turnId: randomUUID() });
+    const isGuided = this.#isComplete && this.#lateGuidance.length > 0;
+    if (this.#instance?.isActive || isGuided) this.#options.report({ kind: "unprompted_activity", turnId: randomUUID() });
   }
 
   /** Asks the agent to end a turn that it has started by itself, because another turn is queued. */
@@ -187,6 +198,8 @@ export class AgentDriver {
   /** Asks the agent to end the turn. Reports `stop_timed_out` if the turn has not ended after `timeoutMs`. */
   cancel(turnId: string, timeoutMs: number): void {
     clearTimeout(this.#stopTimer);
+    this.#stoppedTurnId = turnId;
+    this.#isComplete = false;
     this.#instance?.cancel();
     const capture = this.#captureStop;
     setTimeout(() => capture.abort(), timeoutMs + CAPTURE_GRACE_MS).unref();
@@ -196,7 +209,9 @@ export class AgentDriver {
   }
 
   steer(content: string): void {
-    this.#instance?.steer(content);
+    if (this.#instance === undefined || (this.#turn !== undefined && this.#instance.steer(content))) return;
+    this.#lateGuidance.push(content);
+    this.reportUnpromptedActivity();
   }
 
   answer(requestId: string, answer: RequestAnswer): void {
@@ -329,6 +344,7 @@ export class AgentDriver {
     const failure = this.#secrets.removeFrom(exit);
     this.#instance = undefined;
     this.#profile = undefined;
+    this.#lateGuidance = [];
     // A turn that has completed stays completed if its agent exits while the file versions are being stored.
     await this.#ending;
     if (this.#turn !== undefined) await this.#endTurn(this.#turn, { kind: "agent_exited", failure });

@@ -33,7 +33,7 @@ export interface CopyRemoverOptions {
   readonly log: Logger;
 }
 
-/** Lets agent programs delete their own copies of conversations, in jobs. Each job starts the program once on every gateway. */
+/** Deletes the copies that agent programs keep of conversations, in jobs that run on every gateway. */
 export class CopyRemover {
   readonly job: JobDefinition<Deletion>;
   readonly #options: CopyRemoverOptions;
@@ -59,10 +59,15 @@ export class CopyRemover {
    * Runs a change that discards the memory of a session's agent, and then schedules the deletion of the agent's copies. The agent must have
    * exited. Rejects only if the change does.
    */
-  async after({ session, membership: { tenantId, userId } }: SessionCall, change: () => Promise<void>): Promise<void> {
+  async after(
+    { session, membership: { tenantId, userId } }: SessionCall,
+    reason: "deleted" | "rewound",
+    change: () => Promise<void>,
+  ): Promise<void> {
     const { storage, log } = this.#options;
     const { id: sessionId, agentType } = session.record;
-    const copies = copiesOf(await readStoredSession(new MemoryFile(storage.layout, sessionId)));
+    const stored = await readStoredSession(new MemoryFile(storage.layout, sessionId));
+    const copies = { ...copiesOf(stored), session: { id: sessionId, isDeleted: reason === "deleted" } };
     await change();
     if (copies.ids.length === 0) return;
     await storage

@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { HistoryMessage } from "../../../generated/gateway/types.ts";
 import { SESSION_MIGRATIONS } from "../../core/storage/schema.ts";
+import { partsOf, type TextEvent, type TurnText, trackText } from "../state/turn-text.ts";
 import { countMessagesBefore, type Query, readHistoryAfter, readHistoryBefore } from "./history.ts";
 
 type Fields = Record<string, unknown> & { type: string; turnId: string };
@@ -151,6 +152,16 @@ test("the separated text has an empty line at each tool call or request, and the
   const answers = (await log.before()).messages.filter(({ role }) => role === "agent");
   expect(answers.map(({ text }) => text)).toEqual(["I look.## Result\nDone.", "fine", "Who?Hello."]);
   expect(answers.map(({ separatedText }) => separatedText)).toEqual(["I look.\n\n## Result\n\nDone.", undefined, "Who?\n\nHello."]);
+});
+
+test("a call of a sub-agent does not separate the text, neither in the log nor in the running turn", async () => {
+  const called = (toolCallId: string) => ({ ...call("t1", toolCallId), type: "tool_call" });
+  const events = [delta("t1", "I "), call("t1", "b", { parentToolCallId: "a" }), delta("t1", "wa"), called("b"), delta("t1", "it.")];
+  events.push(called("c"), delta("t1", "Done."));
+  const log = new Log();
+  log.add(started("t1", "go"), ...events, failed("t1"));
+  expect((await log.before()).messages[1]?.separatedText).toBe("I wait.\n\nDone.");
+  expect(partsOf((events as TextEvent[]).reduce<TurnText>(trackText, { text: "" }))).toEqual(["I wait.", "Done."]);
 });
 
 test("a failed turn has the text of the agent in that turn", async () => {

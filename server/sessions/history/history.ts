@@ -12,7 +12,7 @@ import type {
 import type { SqlValue } from "../../core/storage/requests.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { limitTurnText } from "../state/limit-event.ts";
-import { SEPARATORS_SQL, separate } from "../state/turn-text.ts";
+import { SEPARATORS_SQL, separate, TEXT_COLUMNS } from "../state/turn-text.ts";
 
 /** Runs a query on the session's database. */
 export type Query = <Row>(sql: string, params: readonly SqlValue[]) => Promise<Row[]>;
@@ -81,11 +81,19 @@ export const SEPARATED_TURNS = `
 
 /** Texts between the tool calls and requests of the turn that ends at an event, from the start, up to a number of bytes. None is empty. */
 export const TURN_PARTS = `
-  WITH deltas AS (SELECT seq, CASE type WHEN 'text_delta' THEN json ->> '$.text' END AS text FROM events
+  WITH pieces AS (SELECT seq, ${TEXT_COLUMNS} FROM events
       WHERE seq BETWEEN ${TURN_START} AND ? AND type IN ('text_delta', ${SEPARATORS_SQL})),
+    deltas AS (SELECT seq, text FROM pieces
+      WHERE toolCallId IS NULL OR toolCallId NOT IN (SELECT toolCallId FROM pieces WHERE parentToolCallId IS NOT NULL)),
     sized AS (SELECT seq, text, sum(text IS NULL) OVER running AS part, total(octet_length(text)) OVER running - octet_length(text) AS earlier
       FROM deltas WINDOW running AS (ORDER BY seq))
   SELECT group_concat(text, '' ORDER BY seq) AS text FROM sized WHERE text <> '' AND earlier <= ? GROUP BY part ORDER BY part`;
+
+/** Returns the text of the first prompt in the conversation; empty if there is none. */
+export async function readFirstPrompt(query: Query): Promise<string> {
+  const sql = `SELECT json ->> '$.text' AS text FROM ${CONVERSATION} WHERE seq > 0 AND type = 'turn_started' ORDER BY seq LIMIT 1`;
+  return (await query<{ text: string }>(sql, []))[0]?.text ?? "";
+}
 
 /** Counts the messages of the conversation before an event. */
 export async function countMessagesBefore(query: Query, beforeSeq: number): Promise<number> {

@@ -14,7 +14,7 @@ import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Query } from "../history/history.ts";
 import { retryIn } from "../state/active-turn.ts";
 import { usageIn } from "../state/open-turn.ts";
-import { SEPARATORS_SQL, type TurnText, trackText } from "../state/turn-text.ts";
+import { SEPARATORS_SQL, TEXT_COLUMNS, type TextEvent, type TurnText, trackText } from "../state/turn-text.ts";
 
 /** The part of a running turn that is not in `OpenTurn`, as its log has it. */
 export interface RunningTurn extends TurnText {
@@ -34,7 +34,7 @@ export interface RunningTurn extends TurnText {
 const START = "SELECT seq, json FROM events WHERE type = 'turn_started' ORDER BY seq DESC LIMIT 1";
 const ACCEPTED = "SELECT body, position FROM turns WHERE turn_id = ?";
 const PIECES = `
-  SELECT type, CASE type WHEN 'text_delta' THEN json ->> '$.text' END AS text FROM events
+  SELECT ${TEXT_COLUMNS} FROM events
   WHERE seq > ? AND type IN ('text_delta', ${SEPARATORS_SQL}) ORDER BY seq`;
 const LATER = `
   SELECT json FROM events
@@ -49,7 +49,7 @@ export async function readRunningTurn(query: Query): Promise<RunningTurn> {
   if (start === undefined) throw new Error("The log has no turn.");
   const { turnId, text, userId, startedBy, ts } = JSON.parse(start.json) as TurnStarted;
   const [accepted] = await query<{ body: string; position: number }>(ACCEPTED, [turnId]);
-  const pieces = await query<Parameters<typeof trackText>[1]>(PIECES, [start.seq]);
+  const pieces = await query<TextEvent>(PIECES, [start.seq]);
   const later = (await query<{ json: string }>(LATER, [start.seq])).map(({ json }) => JSON.parse(json) as Later);
   const running = later.findIndex((event) => event.type === "session_state" && event.status === "running");
   const prompted = running === -1 ? later.length : running;

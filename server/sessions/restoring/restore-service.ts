@@ -52,7 +52,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
         const unversioned = await countUnversionedChanges(query);
         const { userId } = membership;
         const options = { afterSeq: session.log.lastSeq, forgetsAgent: true };
-        await this.#options.copies.after(call, () =>
+        await this.#options.copies.after(call, "rewound", () =>
           session.restoreFiles(
             plan.targets,
             options,

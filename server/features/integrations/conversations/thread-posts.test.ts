@@ -59,6 +59,13 @@ test("an empty line separates the texts around a tool call", () => {
   expect([...posts.values()]).toMatchObject([{ markdown: "I look.\n\n## Result\n\nDone." }]);
 });
 
+test("a call of a sub-agent does not split a sentence", () => {
+  const start = { type: "tool_call_start", toolCallId: "c", toolName: "ls", parentToolCallId: "p" };
+  const call = { type: "tool_call", toolCallId: "c", toolName: "ls" };
+  const { posts } = postsOf(log(STARTED, { type: "text_delta", text: "I " }, start, call, { type: "text_delta", text: "wait." }));
+  expect([...posts.values()]).toMatchObject([{ markdown: "I wait." }]);
+});
+
 test("a prompt from elsewhere is shown, one from the thread is not", () => {
   expect([...postsOf(log(STARTED)).posts.values()]).toEqual([{ kind: "answer", markdown: "", isComplete: false, activity: null }]);
   const { clientTurnId: _here, ...elsewhere } = STARTED;

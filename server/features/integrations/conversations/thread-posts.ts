@@ -12,6 +12,8 @@ interface OpenTurn {
   part: number;
   /** Whether a tool was called since the last text. */
   isAfterTool: boolean;
+  /** IDs of the calls of sub-agents, which may come in the middle of a sentence. */
+  readonly subagentCalls: Set<string>;
 }
 
 const NO_ANSWER = "The agent finished without writing an answer.";
@@ -62,7 +64,7 @@ export class ThreadPosts {
       case "turn_started": {
         if (event.withdrawn === true) return;
         const { turnId, text, userId, startedBy, clientTurnId } = event;
-        this.#turn = { turnId, part: 0, isAfterTool: false };
+        this.#turn = { turnId, part: 0, isAfterTool: false, subagentCalls: new Set() };
         this.#progress = "working";
         if (startedBy !== "agent" && !this.#isFromThread(clientTurnId))
           this.#posts.set(`${turnId}/prompt`, { kind: "prompt", userId, text });
@@ -74,7 +76,10 @@ export class ThreadPosts {
         return;
       case "tool_call_start":
       case "tool_call":
-        if (this.#turn !== null) this.#showActivity(this.#turn, ("title" in event ? event.title : undefined) ?? event.toolName);
+        if (this.#turn === null) return;
+        if ("parentToolCallId" in event) this.#turn.subagentCalls.add(event.toolCallId);
+        this.#turn.isAfterTool ||= !this.#turn.subagentCalls.has(event.toolCallId);
+        this.#showActivity(this.#turn, ("title" in event ? event.title : undefined) ?? event.toolName);
         return;
       case "question_requested":
       case "permission_requested":
@@ -116,7 +121,6 @@ export class ThreadPosts {
   }
 
   #showActivity(turn: OpenTurn, activity: string): void {
-    turn.isAfterTool = true;
     if (this.#posts.has(`${turn.turnId}/${turn.part}`)) this.#setAnswer(turn, this.#textOf(turn), activity);
   }
 
