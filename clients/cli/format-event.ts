@@ -10,7 +10,7 @@ import type {
   ToolContent,
   TurnUsage,
 } from "#sdk";
-import { type SessionView, type TurnView, titleOf } from "#sdk/view";
+import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/view";
 import { type DiffLine, diffLines } from "../shared/line-diff.ts";
 import { fewLines, harmless, oneLine, type Style } from "./style.ts";
 
@@ -36,9 +36,22 @@ export function subagentMargin(parentId: string, turn: TurnView | null, style: S
 /** Returns the tool call that started the sub-agent whose call an event reports. */
 function parentOf(event: SessionItem, turn: TurnView | null): string | undefined {
   if (event.type === "tool_call_start") return event.parentToolCallId;
-  if (event.type !== "tool_call" && event.type !== "tool_result" && event.type !== "tool_error") return undefined;
-  const call = turn?.items.findLast((item) => item.type === "tool" && item.id === event.toolCallId);
-  return call?.type === "tool" ? call.parentId : undefined;
+  const isOfCall = ["tool_call", "tool_call_update", "tool_result", "tool_error"].includes(event.type);
+  return isOfCall && "toolCallId" in event ? toolIn(turn, event.toolCallId)?.parentId : undefined;
+}
+
+function toolIn(turn: TurnView | null, id: string | undefined): ToolItem | undefined {
+  return turn?.items.findLast((item): item is ToolItem => item.type === "tool" && item.id === id);
+}
+
+/** Returns the lines that a running tool has added to its output, for example the progress of an MCP tool. */
+function progressLines(output: unknown, before: unknown): string[] {
+  if (typeof output !== "string" || output === before) return [];
+  // Of a long output, the gateway keeps only the end.
+  const added =
+    typeof before !== "string" ? output : output.startsWith(before) ? output.slice(before.length) : output.trimEnd().split("\n").at(-1);
+  const lines = (added ?? "").split("\n").filter((line) => line.trim() !== "");
+  return lines.slice(-RESULT_LINES).map((line) => `  ${oneLine(line, RESULT_LENGTH)}`);
 }
 
 function linesOf(event: SessionItem, { activeTurn: turn, context }: Pick<SessionView, "activeTurn" | "context">, style: Style): string {
@@ -51,6 +64,10 @@ function linesOf(event: SessionItem, { activeTurn: turn, context }: Pick<Session
       const start = titleIn(turn, event.toolCallId) !== undefined ? [] : [`${style("cyan", "●")} ${oneLine(event.toolName, TITLE_LENGTH)}`];
       return [...start, ...(places.length === 0 ? [] : [style("dim", `  ${oneLine(places.join(", "), RESULT_LENGTH)}`)])].join("\n");
     }
+    case "tool_call_update":
+      return progressLines(event.output, toolIn(turn, event.toolCallId)?.output)
+        .map((line) => style("dim", line))
+        .join("\n");
     case "tool_result": {
       const duration = event.durationMs === undefined ? "" : style("dim", ` ${event.durationMs} ms`);
       const head = `${style("green", "✓")} ${called(event.toolCallId)}${duration}`;

@@ -35,6 +35,19 @@ test.each<[string, Fields[], string]>([
     "Once\nThe model's rate limit is reached. Retrying in 30 s. Reason: Slow down.\n",
   ],
   [
+    "each report of a tool's progress once",
+    [
+      { type: "turn_started", text: "go", userId: "ann" },
+      { type: "tool_call_start", toolCallId: "c", toolName: "index" },
+      ...["1 of 4", "1 of 4\n2 of 4\n3 of 4", undefined, "of 4\n3 of 4\n4 of 4"].map((output) => ({
+        type: "tool_call_update",
+        toolCallId: "c",
+        output,
+      })),
+    ],
+    "> go  ann\n● index\n  1 of 4\n  2 of 4\n  3 of 4\n  4 of 4\n",
+  ],
+  [
     "text as it comes",
     [
       { type: "text_delta", text: "Hel" },
