@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { AgentCatalogue } from "../../../server/agents/catalogue.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findings } from "./accessibility.ts";
@@ -34,4 +35,17 @@ test("a task begins with the settings of its project and of the person, until th
   await page.getByRole("button", { name: "Reset the agent's settings" }).click();
   await mode.locator("option:checked", { hasText: "Ask" }).waitFor({ state: "attached" });
   expect(complaints).toEqual([]);
+});
+
+test("a task that is sent before the agents are known gets the default agent", async () => {
+  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ parrot: { runtime: "demo", script: "echo", default: true } }) });
+  const { page } = await openConsole(await useBrowser(), gateway.url);
+  const sent = Promise.withResolvers<void>();
+  await page.route("**/api/v1/agents?*", (route) => sent.promise.then(() => route.continue()));
+  await page.reload();
+  await page.getByRole("textbox").fill("Hello");
+  await page.getByRole("textbox").press("Enter");
+  sent.resolve();
+  await page.waitForURL("**/s/*");
+  expect(await (await gateway.request("GET", "/api/v1/sessions")).json()).toMatchObject({ items: [{ agentType: "parrot" }] });
 });

@@ -2,10 +2,11 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Agent } from "#sdk";
 import { Composer, type Message } from "../composer/composer.tsx";
-import { agents } from "../gateway/agents.ts";
+import { agents, loadAgents } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
 import { decisions } from "../gateway/inbox.ts";
 import { chosenMcpServers } from "../gateway/mcp-servers.ts";
+import { connected } from "../gateway/patience.ts";
 import { chosenProject, chosenRepository, hasGithub, repositoryName } from "../gateway/repositories.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
 import { draftOf, focusComposer } from "../page/drafts.ts";
@@ -24,8 +25,6 @@ import { TaskSettings, TaskSettingsButton, taskSettings } from "./task-settings.
 
 /** Name of the draft of a new task. */
 const DRAFT = "new";
-/** The agent of a task that is sent before the agents are known. Every gateway has it. */
-const FIRST_AGENT = "coding-agent";
 
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 const loadRepositories = async () => (await import("../projects/repository-dialog.tsx")).RepositoryDialog;
@@ -78,10 +77,11 @@ function NewTask(): JSX.Element {
   const start = async ({ text: prompt, attachments }: Message) => {
     const repository = chosenRepository.value;
     const project = chosenProject.value;
-    const agentType = chosenAgent()?.agentType ?? FIRST_AGENT;
-    const settings = taskSettings.value.get(agentType);
+    if (agents.value === null) await connected().then(loadAgents);
+    const agent = chosenAgent();
+    const settings = agent && taskSettings.value.get(agent.agentType);
     const taskOptions = {
-      agentType,
+      ...(agent === undefined ? {} : { agentType: agent.agentType }),
       ...(settings === undefined ? {} : { settings }),
       // A person who has removed the repository of the project wants none.
       ...(repository === null && project === null ? {} : { repository }),
