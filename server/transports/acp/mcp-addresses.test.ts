@@ -38,3 +38,10 @@ test("production rejects it wherever a session opens, and creates no session", a
   }
   expect((await editor.agent.request(session.list, {})).sessions).toHaveLength(1);
 });
+
+test("keys of _meta that the spec does not define give a session neither servers nor settings", async () => {
+  const { editor, agents } = await scriptedSession();
+  const _meta = { agentType: "scripted", mcpServers: { tools: { command: "x" } }, settings: { mode: 5 } };
+  await editor.agent.request(methods.agent.session.new, { cwd: CWD, mcpServers: [], _meta });
+  expect([agents.started, agents.context?.provisions.mcpServers]).toEqual([2, []]);
+});

@@ -24,6 +24,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import { canonicalId, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { HistoryService } from "../../sessions/history/history-service.ts";
 import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -77,10 +78,11 @@ export class SessionMethods {
     const { sessions, catalogue } = this.#options;
     checkOpenParams(params);
     await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
-    const { agentType = catalogue.defaultType(), ...fields } = newSessionMeta(params._meta);
+    // Other keys of `_meta` are not validated, and must not reach the session.
+    const { agentType = catalogue.defaultType(), name, projectId, metadata } = newSessionMeta(params._meta);
     const { session: created } = await sessions.createSession(
       // An editor has its own files.
-      { type: "create_session", agentType, repository: null, ...fields },
+      { type: "create_session", agentType, repository: null, name, ...omitUndefined({ projectId, metadata }) },
       this.#call(caller, null),
       params.cwd,
     );
