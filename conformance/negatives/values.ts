@@ -101,8 +101,10 @@ function breakingSizes(schema: JsonSchema, item: unknown): Trial[] {
 const PIECE = 500_000;
 
 /** Returns a value with exactly this size as JSON. */
-function ofJsonSize({ type }: JsonSchema, size: number, item: unknown): unknown {
-  const filled = (text: string): unknown => (type === "object" ? { a: text } : text);
+function ofJsonSize({ type, properties = {} }: JsonSchema, size: number, item: unknown): unknown {
+  // An object with fields may reject other ones, so the text becomes a key of a map in it.
+  const map = Object.keys(properties).find((name) => properties[name]?.additionalProperties !== undefined);
+  const filled = (text: string): unknown => (type !== "object" ? text : map === undefined ? { a: text } : { [map]: { [text]: "" } });
   if (type !== "array") return filled("x".repeat(size - Buffer.byteLength(JSON.stringify(filled("")))));
   const holding = (text: string) => ({ ...(item as object), value: text });
   const piece = Buffer.byteLength(JSON.stringify([holding("x".repeat(PIECE))]));

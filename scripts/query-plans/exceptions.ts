@@ -6,7 +6,7 @@ export const SMALL: ReadonlySet<string> = new Set([
   ...["budget", "file_totals", "flags", "progress", "session", "sqlite_sequence"],
   // Things that people set up, one by one.
   ...["api_keys", "automations", "integrations", "mail_domains", "roles", "room_agents", "sign_in_providers", "tenants", "webhooks"],
-  // Read by owner, who has at most `mcpServers` rows.
+  // Read by owner, who has at most `mcpServers` rows, and as a whole by an export.
   "sqlite_autoindex_mcp_servers_2",
   // A few rows for each person.
   ...["invitations", "members", "memberships", "operator_invitations", "operators"],

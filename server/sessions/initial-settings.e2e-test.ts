@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { AgentSettings, Project, Session } from "../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../agents/catalogue.ts";
+import { TransferClient } from "../features/import-export/testing/transfer-client.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
 
 const DEMO = { runtime: "demo", script: "coding-agent" } as const;
@@ -22,7 +23,7 @@ async function start() {
     const end = await client.turnEnd(turnId);
     return end.type === "turn_error" ? end.message : valuesIn(await call("GET", `sessions/${sessionId}/settings`));
   };
-  return { call, create, run };
+  return { gateway, client, call, create, run };
 }
 
 function valuesIn({ modes, options }: AgentSettings): unknown[] {
@@ -53,4 +54,36 @@ test("a value that is not on offer fails turns with the values that are, until i
   expect(await run(await create({ agentType: "echo", settings: { modeId: "plan" } }))).toContain("It has no modes.");
   expect(await call("POST", "agents/coder/check")).toMatchObject({ ready: true });
   expect(await call("POST", "agents/misspelt/check")).toMatchObject({ ready: false, message: expect.stringContaining("ask, auto") });
+});
+
+test("a misspelt field or mode is rejected, and changes nothing", async () => {
+  const { client, call, create, run } = await start();
+  const rejected = { code: "INVALID_MESSAGE", message: 'The field "mode" is unknown. Use: modeId, options.' };
+  const settings = { mode: "ask" };
+  const { id: projectId } = await call<Project>("POST", "projects", { name: "Website" });
+  const sessionId = await create({ agentType: "coder", settings: { modeId: "ask" } });
+  expect(await client.ask({ type: "create_session", agentType: "coder", settings })).toMatchObject(rejected);
+  for (const [method, path, body] of [
+    ["POST", "sessions", { agentType: "coder", settings }],
+    ["POST", "projects", { name: "Other", settings }],
+    ["PATCH", `projects/${projectId}`, { settings }],
+    ["PATCH", `sessions/${sessionId}/settings`, { ...settings, reset: true }],
+  ] as const) {
+    expect(await call(method, path, body), path).toMatchObject({ code: "INVALID_MESSAGE", detail: rejected.message });
+  }
+  expect(await call("PATCH", `sessions/${sessionId}/settings`, { modeId: "ask", sessionId })).toHaveProperty("modes");
+  expect(await call("PATCH", `sessions/${sessionId}/settings`, { reset: true, modeId: "aks" })).toMatchObject({ code: "INVALID_MESSAGE" });
+  expect(await run(sessionId)).toEqual(["ask", "good-day", false]);
+  expect(await call("GET", "sessions")).toMatchObject({ items: [{ id: sessionId }] });
+});
+
+test("the choices of a session and of its project survive an export and an import", async () => {
+  const [here, there] = [await start(), await start()];
+  const project = { name: "Website", agentType: "coder", settings: { modeId: "ask" } };
+  const { id: projectId } = await here.call<Project>("POST", "projects", project);
+  const sessionId = await here.create({ projectId, settings: { options: { comment: true } } });
+  const { archive } = await new TransferClient(here.gateway).export();
+  expect((await new TransferClient(there.gateway).import(archive)).problems).toEqual([]);
+  expect(await there.run(sessionId)).toEqual(["ask", "good-day", true]);
+  expect(await there.run(await there.create({ projectId }))).toEqual(["ask", "good-day", false]);
 });

@@ -22,6 +22,7 @@ import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { FirstTurn } from "../agents/model/session-title.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
+import { checkSettingFields } from "../core/request/known-fields.ts";
 import { checkPreconditions, hasPreconditions, type Preconditions } from "../core/request/resource.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
 import type { Statement } from "../core/storage/requests.ts";
@@ -104,6 +105,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     cwd?: string,
     also: AlsoStore = () => [],
   ) {
+    checkSettingFields(settings);
     const { tenantId, userId } = call.membership;
     const { catalogue, repositories, defaultsOf } = this.#options;
     const defaults = projectId === undefined ? {} : await defaultsOf(tenantId, projectId);

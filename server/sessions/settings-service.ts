@@ -1,7 +1,12 @@
 import type { SetModeReceived, SetOptionReceived, SettingsHandlers } from "../../generated/gateway/handlers.ts";
 import type * as rest from "../../generated/gateway/operations.ts";
+import { checkSettingFields } from "../core/request/known-fields.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
+import { checkMode } from "./state/setting-checks.ts";
+
+/** Fields of a change that are meant as settings. Other unknown ones are ignored, because existing clients may send them. */
+const SETTING_NAME = /^(?:mode(?!s$)|option|setting)/i;
 
 /** Changes the modes and options of agents. */
 export class SettingsService implements SettingsHandlers<SessionCall> {
@@ -25,15 +30,22 @@ export class SessionSettingsOperations implements rest.SessionSettingsOperations
 
   async update({ body }: rest.SessionSettingsUpdateInput, call: SessionCall) {
     const { reset, ...values } = body;
-    if (reset) await resetSettings(call.session, call.membership.userId);
+    checkSettingFields(Object.fromEntries(Object.entries(values).filter(([name]) => SETTING_NAME.test(name))), "");
+    if (reset) await resetSettings(call.session, call.membership.userId, values.modeId);
     await call.session.agent.changeSettings(values, call.membership.userId);
     return this.read({ sessionId: call.session.record.id }, call);
   }
 }
 
-/** Discards the choices of a session, and restarts its agent. @throws GatewayError as `betweenTurns` and `activate` */
-async function resetSettings(session: SessionRuntime, userId: string): Promise<void> {
+/**
+ * Discards the choices of a session, and restarts its agent.
+ *
+ * @param nextModeId mode that is chosen afterwards. It is checked first, so that a wrong one does not leave the agent in its default mode
+ * @throws GatewayError INVALID_MESSAGE; otherwise as `betweenTurns` and `activate`
+ */
+async function resetSettings(session: SessionRuntime, userId: string, nextModeId: string | undefined): Promise<void> {
   await session.lastSettings.load();
+  if (nextModeId !== undefined && session.lastSettings.current.modes !== null) checkMode(session.lastSettings.current, nextModeId);
   await session.betweenTurns(true, async () => {
     const { commands: _, ...settings } = session.lastSettings.current;
     session.append([{ type: "settings.updated", ...settings, userId, isReset: true }]);

@@ -19,7 +19,10 @@ union McpTransport {
 @maxLength(16384)
 scalar McpServerValue extends string;
 
-/** Configuration of a server of the Model Context Protocol. It has either `command` or `url`. */
+/**
+ * Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with
+ * `INVALID_MESSAGE`.
+ */
 model McpServerConfig {
   /** Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`. */
   @minLength(1)

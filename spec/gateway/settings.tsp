@@ -21,7 +21,10 @@ model AgentAccount {
   organization?: string;
 }
 
-/** Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. */
+/**
+ * Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other
+ * fields here fails with `INVALID_MESSAGE`.
+ */
 model SettingValues {
   /** ID of the mode. */
   @minLength(1)

@@ -16,7 +16,7 @@ model McpServer {
    */
   source: "catalogue" | "agent" | "session";
 
-  /** Program of the server, without its arguments. Absent if the server has a URL. */
+  /** Program of the server, without its arguments; for the source `catalogue` also without its folder. Absent if the server has a URL. */
   command?: string;
 
   /** Scheme, host and port of the server's URL. Absent if the server is a program. */

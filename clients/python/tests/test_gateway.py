@@ -31,6 +31,15 @@ async def test_a_turn_can_be_looped_over_by_several_and_afterwards(gateway: Gate
         assert await turn.ended() == first[-1]
 
 
+async def test_a_new_session_takes_settings_and_mcp_servers(gateway: GatewayProcess) -> None:
+    async with GatewayClient(gateway.url) as client:
+        created = await client.create_session(agent_type="echo", settings={"modeId": "plan"})
+        turn = await (await client.join(created["session"]["id"])).run_turn("Hello")
+        assert 'could not be set to "plan"' in (await all_of(turn))[-1]["message"]
+        with pytest.raises(GatewayError, match="does not support MCP servers"):
+            await client.create_session(agent_type="echo", mcp_servers={"docs": {"command": "docs"}})
+
+
 async def test_messages_answers_and_rejections_find_each_other(gateway: GatewayProcess) -> None:
     async with GatewayClient(gateway.url) as client:
         unknown = client.read_file(session_id="00000000-0000-4000-8000-000000000000", path="a")

@@ -9,7 +9,7 @@ export function mcpRejectionOf(entry: AgentConfig, transport: McpTransport): str
     return knownAgentOf(entry)?.missingMcpTransports?.includes(transport) ? `the agent does not support the transport ${transport}` : null;
   }
   if (entry.runtime !== "ensemble" || entry.tools?.includes("mcp") === false) return "the agent does not support MCP servers";
-  // Users can choose any program, so such a server would bypass the operator's choice of tools.
+  // Users can choose any program. Editors are exempt: `stdio` is the only transport that `/acp` announces, and they rely on it.
   return transport === "stdio" && entry.tools?.includes("run") === false ? "the agent may not run commands" : null;
 }
 

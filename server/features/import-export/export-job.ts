@@ -4,6 +4,7 @@ import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.t
 import type { UploadedFile } from "../../../generated/gateway/types.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { readServerNames } from "../../sessions/mcp/mcp-server-store.ts";
 import { completeSessions, readSessions } from "../../sessions/session-store.ts";
 import type { ArchiveExport } from "./archive/archive-export.ts";
 import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
@@ -41,6 +42,7 @@ export async function runExport(input: ExportInput, run: TransferRun): Promise<S
       await call("addList", "members", await memberList(run));
       await call("addList", "credentials", await credentialNames(run));
     }
+    await warnOfMcpServers(context);
     return call("finish");
   });
   signal.throwIfAborted();
@@ -56,6 +58,15 @@ export async function runExport(input: ExportInput, run: TransferRun): Promise<S
   await removeOldArchives(input, run);
   await uploads.store(tenantId, by.origin, { path }, file, end);
   return [];
+}
+
+/** Names the MCP servers that the archive lacks, because their configuration is secret. */
+async function warnOfMcpServers({ storage, tenantId, tally, what, sessionIds }: ExportContext): Promise<void> {
+  const exported = new Set(sessionIds);
+  for (const { owner, sessionId, names } of await readServerNames(storage, tenantId)) {
+    if (sessionId === null ? what !== "tenant" : !exported.has(sessionId)) continue;
+    tally.warn({ entry: `${owner}/` }, `MCP servers are not exported. Set them again after an import: ${names}.`);
+  }
 }
 
 /** Makes room for one more archive of the caller. Archives do not count against the quota, so their number is limited. */

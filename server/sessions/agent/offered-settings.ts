@@ -92,13 +92,19 @@ async function offerOf(runtime: AgentRuntime, context: AgentContext, defaults: S
   });
   const listening: AgentContext = {
     ...context,
+    // They do not affect the settings, and a slow one would exceed the time limit.
+    provisions: { ...context.provisions, mcpServers: [] },
     settingsChanged: (reported) => restorer.settingsChanged(reported),
     commandsChanged: (commands) => {
       settings = { ...settings, commands: [...commands] };
     },
   };
   const redacted = redactedContext(listening, new SecretValues(context.provisions.secrets));
-  const instance = await restorer.start(() => runtime.start(redacted), context.signal, () => undefined);
+  const instance = await restorer.start(
+    () => runtime.start(redacted),
+    context.signal,
+    () => undefined,
+  );
   await instance.close();
   return { settings, failure: restorer.failure };
 }

@@ -54,6 +54,12 @@ export class McpServerStore {
   }
 }
 
+/** Returns the names of all of a tenant's servers, with their owners: `sessions/ID` or `agents/TYPE`. */
+export function readServerNames(storage: Pick<Storage, "query">, tenantId: string) {
+  const sql = "SELECT owner, session_id AS sessionId, group_concat(name, ', ' ORDER BY name) AS names FROM mcp_servers GROUP BY owner";
+  return storage.query<{ owner: string; sessionId: string | null; names: string }>({ kind: "registry", tenantId }, sql, []);
+}
+
 /** Returns the statements that add or replace a server. They fail if the owner would have more than `mcpServers`. */
 export function putServer(origin: Origin, owner: McpOwner, { id, name, summary, config }: SealedServer): Statement[] {
   const subject = pathOf(owner);

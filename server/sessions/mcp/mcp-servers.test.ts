@@ -1,9 +1,12 @@
+import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { McpServerPage, Session } from "../../../generated/gateway/types.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { TransferClient } from "../../features/import-export/testing/transfer-client.ts";
+import { apiOf, filesWith, OPERATOR, whenPurged } from "../../features/tenants/testing/test-tenants.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 
 const SECRET = "s3cr3t-of-the-server";
@@ -11,13 +14,13 @@ const PROGRAM = { command: "tickets", args: [`--key=${SECRET}`], env: { TICKETS_
 const REMOTE = { url: `http://127.0.0.1:9/${SECRET}`, headers: { Authorization: `Bearer ${SECRET}` } };
 const OF_AGENT = "agents/scripted/mcp-servers";
 
-async function stage(dataDir?: string) {
+async function stage(dataDir?: string, encryptionKeys?: { id: string; value: string }[]) {
   const agents = new ScriptedAgents();
   agents.catalogue.add({
-    codex: { runtime: "acp", command: "codex-acp", mcpServers: { shared: PROGRAM } },
+    codex: { runtime: "acp", command: "codex-acp", mcpServers: { shared: { ...PROGRAM, command: "./bin/tickets" } } },
     reader: { runtime: "ensemble", api: "openai", model: "m", tools: ["files", "mcp"] },
   });
-  const config = { webhookNetworks: ["127.0.0.1"] };
+  const config = { webhookNetworks: ["127.0.0.1"], operators: ["olga"], ...(encryptionKeys && { encryptionKeys }) };
   const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue, config, ...(dataDir && { dataDir }) });
   const call = (method: string, path: string, body?: unknown, token = "acme~ada") =>
     gateway.request(method, `/api/v1/${path}`, { token, body });
@@ -105,7 +108,11 @@ test("a server that is invalid, or that the caller or the agent may not use, is 
   expect(await (await call("GET", "sessions")).json()).toMatchObject({ items: [] });
   expect((await call("PUT", "agents/reader/mcp-servers/docs", REMOTE)).status).toBe(200);
   expect((await call("DELETE", "agents/codex/mcp-servers/shared")).status).toBe(404);
-  expect(await (await call("GET", "agents/codex/mcp-servers")).json()).toMatchObject({ items: [{ name: "shared", source: "catalogue" }] });
+  expect(await (await call("GET", "agents/codex/mcp-servers")).json()).toMatchObject({
+    items: [{ name: "shared", source: "catalogue", command: "tickets" }],
+  });
+  const misspelt = await call("PUT", `${OF_AGENT}/docs`, { url: REMOTE.url, header: REMOTE.headers });
+  expect(await misspelt.json()).toMatchObject({ code: "INVALID_MESSAGE", detail: expect.stringContaining('"header" is unknown') });
 
   const { key } = (await (await call("POST", "api-keys", { name: "Creates", permissions: ["session:create"] })).json()) as { key: string };
   expect((await call("POST", "sessions", { agentType: "scripted" }, key)).status).toBe(201);
@@ -115,4 +122,53 @@ test("a server that is invalid, or that the caller or the agent may not use, is 
   expect((await call("POST", "sessions", { agentType: "scripted", mcpServers: { ...mcpServers, more: PROGRAM } })).status).toBe(400);
   const full = `sessions/${await create({ mcpServers })}/mcp-servers`;
   expect([(await call("PUT", `${full}/s0`, REMOTE)).status, (await call("PUT", `${full}/more`, REMOTE)).status]).toEqual([200, 400]);
+});
+
+test("servers outlast their author and a rotation of keys, lend their secrets to no other, and end with their tenant", async () => {
+  const [old, next] = [keyNamed("old"), keyNamed("new")];
+  const first = await stage(undefined, [old]);
+  const { dataDir } = first.gateway;
+  await first.call("PUT", `${OF_AGENT}/docs`, REMOTE);
+  const sessionId = await first.create({});
+  const own = `sessions/${sessionId}/mcp-servers`;
+  expect((await first.call("PUT", `${own}/zqtickets`, PROGRAM, "acme~bob")).status).toBe(200);
+  expect((await first.call("PUT", `${own}/docs`, { url: "http://127.0.0.1:9/bob" }, "acme~bob")).status).toBe(200);
+  expect((await first.call("PUT", `${OF_AGENT}/docs`, { url: "http://127.0.0.1:9/bob" }, "acme~bob")).status).toBe(403);
+  expect(await first.client.ask({ type: "manage_members", action: "remove", userId: "bob" })).not.toMatchObject({ type: "error" });
+  await first.gateway.close();
+
+  const second = await stage(dataDir, [next, old]);
+  expect(await (await second.call("POST", "credentials/rotate", {})).json()).toMatchObject({ reencrypted: 3, unreadable: 0 });
+  await second.gateway.close();
+
+  const { gateway, agents, turn } = await stage(dataDir, [next]);
+  await turn(sessionId);
+  expect(agents.context?.provisions.mcpServers).toMatchObject([{ url: "http://127.0.0.1:9/bob", headers: [] }, { args: PROGRAM.args }]);
+  expect((await new TransferClient(gateway).export()).problems).toEqual([
+    "warning agents/scripted/ MCP servers are not exported. Set them again after an import: docs.",
+    `warning sessions/${sessionId}/ MCP servers are not exported. Set them again after an import: docs, zqtickets.`,
+  ]);
+
+  const operator = apiOf(gateway.url, OPERATOR);
+  expect(filesWith(dataDir, "zqtickets")).not.toEqual([]);
+  expect(await operator("POST", "tenants/acme/purge", { name: "acme" })).toMatchObject({ status: 202 });
+  await whenPurged(operator, "acme");
+  expect(filesWith(dataDir, "zqtickets")).toEqual([]);
+});
+
+function keyNamed(id: string) {
+  return { id, value: randomBytes(32).toString("base64") };
+}
+
+test("an agent has its servers again after an idle exit, and is asked for its settings without them", async () => {
+  const { agents, client, call, create, turn } = await stage();
+  const driven = agents.catalogue.driven.bind(agents.catalogue);
+  agents.catalogue.driven = (agentType) => ({ ...driven(agentType), idleMs: 50 });
+  await call("PUT", `${OF_AGENT}/docs`, REMOTE);
+  const sessionId = await create({ mcpServers: { tickets: PROGRAM } });
+  await turn(sessionId);
+  await expect.poll(() => client.eventsOf(sessionId).at(-1)).toMatchObject({ status: "inactive" });
+  expect([await turn(sessionId), agents.started]).toEqual([["docs", "tickets"], 2]);
+  expect((await call("GET", "agents/scripted/settings")).status).toBe(200);
+  expect(agents.context?.provisions.mcpServers).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { basename } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { McpServer, McpServerConfig } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
@@ -11,6 +12,7 @@ import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { checkServerFields } from "../../core/request/known-fields.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -119,6 +121,7 @@ export class McpServers {
     if (problem !== undefined) throw invalidField(at + problem.path, problem.message, "The configuration of an MCP server is invalid.");
     if (jsonBytes(servers) > LIMITS.mcpServersBytes) throw invalidField(at, `must not exceed ${LIMITS.mcpServersBytes} bytes as JSON`);
     for (const [path, config] of servers) {
+      checkServerFields(config, at + path);
       const rejection = catalogue.mcpRejection(agentType, transportOf(config));
       if (rejection === null) continue;
       const field = config.url === undefined ? "command" : "url";
@@ -150,7 +153,10 @@ export class McpServers {
         }),
       );
     const configured = Object.entries(catalogue.mcpServers(agentType)).map(
-      ([name, config]): FoundServer => ({ view: { name, source: "catalogue", ...summaryOf(config) }, config: async () => config }),
+      ([name, config]): FoundServer => ({
+        view: { name, source: "catalogue", ...summaryOf(withoutFolder(config)) },
+        config: async () => config,
+      }),
     );
     const levels = await Promise.all([stored("agent", { agentType }), sessionId === undefined ? [] : stored("session", { sessionId })]);
     return [...new Map([...configured, ...levels.flat()].map((server) => [server.view.name, server])).values()];
@@ -159,6 +165,11 @@ export class McpServers {
 
 function ownerOf({ agentType, sessionId }: McpTarget): McpOwner {
   return sessionId === undefined ? { agentType } : { sessionId };
+}
+
+/** Removes the folder of a program, because members may not see paths of the gateway's machine. */
+function withoutFolder(config: McpServerConfig): McpServerConfig {
+  return config.command === undefined ? config : { ...config, command: basename(config.command) };
 }
 
 function storing({ origin }: Caller, servers: readonly SealedServer[]): StoreServers {

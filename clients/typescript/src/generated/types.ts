@@ -255,7 +255,10 @@ export interface AgentSettings {
   account?: AgentAccount;
 }
 
-/** Request body for changing the settings of a session's agent. Omitted settings stay unchanged. */
+/**
+ * Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a
+ * setting, such as `mode` or `model`, fails with `INVALID_MESSAGE`.
+ */
 export interface AgentSettingsPatch {
   /** ID of the new mode. */
   modeId?: string;
@@ -2975,7 +2978,7 @@ export interface McpServer {
    * one session. A server replaces one of the same name from an earlier level.
    */
   source: "catalogue" | "agent" | "session";
-  /** Program of the server, without its arguments. Absent if the server has a URL. */
+  /** Program of the server, without its arguments; for the source `catalogue` also without its folder. Absent if the server has a URL. */
   command?: string;
   /** Scheme, host and port of the server's URL. Absent if the server is a program. */
   origin?: string;
@@ -2983,7 +2986,10 @@ export interface McpServer {
   secretNames: string[];
 }
 
-/** Configuration of a server of the Model Context Protocol. It has either `command` or `url`. */
+/**
+ * Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with
+ * `INVALID_MESSAGE`.
+ */
 export interface McpServerConfig {
   /** Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`. */
   command?: string;
@@ -4889,7 +4895,10 @@ export interface SetOption {
   value: OptionValue | boolean;
 }
 
-/** Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. */
+/**
+ * Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other
+ * fields here fails with `INVALID_MESSAGE`.
+ */
 export interface SettingValues {
   /** ID of the mode. */
   modeId?: string;

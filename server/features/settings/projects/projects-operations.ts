@@ -3,6 +3,7 @@ import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Project } from "../../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../../agents/catalogue.ts";
 import type { Call } from "../../../core/request/call.ts";
+import { checkSettingFields } from "../../../core/request/known-fields.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { checkPreconditions, created, found, isWriteConflict, retryOnConflict, versioned } from "../../../core/request/resource.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
@@ -39,6 +40,7 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const places = placesOf(membership);
     const at = this.#instant();
     const { name, description, metadata = {}, agentType, repository, settings } = body;
+    checkSettingFields(settings);
     if (agentType !== undefined) this.#options.catalogue.check(agentType);
     const defaults = omitUndefined({ agentType, repository, settings });
     const project: Project = { id, name, description, metadata, ...defaults, createdAt: at, createdBy: membership.userId, updatedAt: at };
@@ -60,6 +62,7 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const tenant = await this.#tenant(membership);
     const places = placesOf(membership);
     const { name, description, metadata, agentType, repository, settings } = body;
+    checkSettingFields(settings);
     if (agentType != null) this.#options.catalogue.check(agentType);
     const changes = omitUndefined({ name, description, metadata, agentType, repository, settings });
     return retryOnConflict(async () => {

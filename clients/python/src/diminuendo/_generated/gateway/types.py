@@ -827,7 +827,9 @@ OptionValue: TypeAlias = str
 
 
 class AgentSettingsPatch(TypedDict):
-    """Request body for changing the settings of a session's agent. Omitted settings stay unchanged."""
+    """Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a
+    setting, such as `mode` or `model`, fails with `INVALID_MESSAGE`.
+    """
 
     modeId: NotRequired[str]
     """ID of the new mode."""
@@ -2087,7 +2089,9 @@ class RepositoryReference(TypedDict):
 
 
 class SettingValues(TypedDict):
-    """Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer."""
+    """Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other
+    fields here fails with `INVALID_MESSAGE`.
+    """
 
     modeId: NotRequired[str]
     """ID of the mode."""
@@ -2107,7 +2111,9 @@ McpTransport: TypeAlias = Literal[
 
 
 class McpServerConfig(TypedDict):
-    """Configuration of a server of the Model Context Protocol. It has either `command` or `url`."""
+    """Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with
+    `INVALID_MESSAGE`.
+    """
 
     command: NotRequired[str]
     """Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`."""
@@ -4335,7 +4341,7 @@ class McpServer(TypedDict):
     one session. A server replaces one of the same name from an earlier level.
     """
     command: NotRequired[str]
-    """Program of the server, without its arguments. Absent if the server has a URL."""
+    """Program of the server, without its arguments; for the source `catalogue` also without its folder. Absent if the server has a URL."""
     origin: NotRequired[str]
     """Scheme, host and port of the server's URL. Absent if the server is a program."""
     secretNames: list[str]
