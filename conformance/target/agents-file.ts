@@ -36,6 +36,8 @@ export function agentsFile(modelUrl: string, script: string = AGENT): Record<str
       models: [{ model: "larger" }],
       title: "Waits for its model",
     },
+    // The model agent would otherwise become the default.
+    "coding-agent": { runtime: "demo", script: "coding-agent", title: "Coding agent (demo)", default: true },
     costly: { runtime: "demo", script: "echo", title: "Costs credits", pricing: { reserve: "5", turn: "5" } },
   };
 }

@@ -27,6 +27,8 @@ const VALID: Readonly<Record<string, Message>> = {
     projectId: randomUUID(),
     metadata: { a: [1] },
     repository: { owner: "acme", name: "website", ref: "main" },
+    settings: { modeId: "ask", options: { model: "large" } },
+    mcpServers: { tickets: { url: "https://tickets.example.com/mcp" } },
   },
   rename_session: { sessionId: SESSION, name: "A name" },
   archive_session: { sessionId: SESSION },

@@ -61,6 +61,7 @@ test("every endpoint answers another tenant's session like one that does not exi
     fork: { seq: 1 },
     rewind: { turnId: randomUUID() },
     restoreFile: { path: "secret.txt", iteration: 1 },
+    write: { url: "https://tickets.example.com/mcp" },
     createPullRequest: { title: "Mine now" },
   };
   const about = GATEWAY.operations.filter(({ sessionParameter }) => sessionParameter !== null);
@@ -69,11 +70,16 @@ test("every endpoint answers another tenant's session like one that does not exi
   for (const { method, path, name, resource } of about) {
     const said = new Set<string>();
     for (const id of [sessionId, randomUUID()]) {
-      const url = path.replace("{sessionId}", id).replace("{turnId}", turnId).replace("{iteration}", "1").replace("{hash}", "0".repeat(64));
+      const url = path
+        .replace("{sessionId}", id)
+        .replace("{turnId}", turnId)
+        .replace("{iteration}", "1")
+        .replace("{hash}", "0".repeat(64))
+        .replace("{name}", "tickets");
       for (const query of name === "events" ? ["", "?afterSeq=0"] : resource === "SessionFiles" ? ["?path=secret.txt"] : [""]) {
         const response = await gateway.request(method, url + query, {
           token: EVE,
-          ...(method === "POST" || method === "PATCH" ? { body: bodies[name] ?? {} } : {}),
+          ...(["POST", "PATCH", "PUT"].includes(method) ? { body: bodies[name] ?? {} } : {}),
           headers: { "x-request-id": "same", ...(query === "?afterSeq=0" ? { accept: "text/event-stream" } : {}) },
         });
         const body = await response.text();

@@ -210,6 +210,16 @@ test("the agent's stop reason is the turn's", async () => {
   }
 });
 
+test("a demand to sign in fails the turn with the remedy, and asks for a new agent", async () => {
+  const agent = await startTestAgent();
+  const text = 'fail {"code":-32000,"message":"Authentication required"}';
+  expect(await agent.instance.prompt({ text, attachments: [] }, new RecordingOutput())).toMatchObject({
+    code: "AGENT_UNAVAILABLE",
+    message: expect.stringContaining("agents sign-in"),
+    needsRestart: true,
+  });
+});
+
 test("an error or an unknown stop reason fails the turn, and the agent takes the next one", async () => {
   const agent = await startTestAgent();
   for (const [name, text, message] of [
@@ -218,7 +228,6 @@ test("an error or an unknown stop reason fails the turn, and the agent takes the
       'fail {"code":-32603,"message":"Internal error","data":{"details":"The model is overloaded."}}',
       "Internal error: The model is overloaded.",
     ],
-    ["a demand to sign in", 'fail {"code":-32000,"message":"Authentication required"}', "The agent requires authentication."],
     ["an unknown stop reason", "reason boredom", "The agent ended the turn without a valid stop reason."],
   ] as const) {
     const failed = agent.instance.prompt({ text, attachments: [] }, new RecordingOutput());
