@@ -13,6 +13,8 @@ const TEXT_BYTES = 256 * 1024;
 /** Endpoints reject messages without visible text. */
 const NO_TEXT = "(no text)";
 const NO_OUTPUT = "(no output)";
+/** Stands for an answer that the model has not given. */
+export const NO_ANSWER_TEXT = "(no answer)";
 
 /** Creates the message of a user from its text and attached files. */
 export function userMessage(text: string, files: readonly UserPart[] = []): UserModelMessage {

@@ -1,5 +1,6 @@
 import { APICallError, defaultSettingsMiddleware, type LanguageModelMiddleware, wrapLanguageModel } from "ai";
 import type { ModelEndpoint } from "../model-request.ts";
+import { alternatingRoles } from "./alternating-roles.ts";
 import { EnsembleLanguageModel } from "./ensemble-language-model.ts";
 import { grammarSchema } from "./grammar-schema.ts";
 import { PROVIDERS, type Provider } from "./providers.ts";
@@ -32,10 +33,10 @@ const GRAMMAR_SCHEMAS: LanguageModelMiddleware = {
 
 /** Each package is loaded when its provider is first used. */
 const CLIENTS: Readonly<Record<Provider["client"], (endpoint: ModelEndpoint, connection: Connection) => Promise<Model>>> = {
-  async chat({ model }, connection) {
+  async chat(endpoint, connection) {
     const { createOpenAICompatible } = await import("@ai-sdk/openai-compatible");
     const client = createOpenAICompatible({ name: "openai", includeUsage: true, ...connection });
-    return wrapLanguageModel({ model: client(model), middleware: GRAMMAR_SCHEMAS });
+    return wrapLanguageModel({ model: client(endpoint.model), middleware: [GRAMMAR_SCHEMAS, alternatingRoles(endpoint)] });
   },
   async responses(endpoint, connection) {
     const { createOpenAI, openaiModelCapabilities } = await import("@ai-sdk/openai");
@@ -61,11 +62,13 @@ const CLIENTS: Readonly<Record<Provider["client"], (endpoint: ModelEndpoint, con
     const reasons = reasoningEffort !== undefined || known?.support === true;
     return withOptions(createGoogle(connection)(model), reasons ? { google: { thinkingConfig: { includeThoughts: true } } } : {});
   },
-  async openrouter({ model, reasoningEffort: effort }, connection) {
+  async openrouter(endpoint, connection) {
     const { createOpenRouter } = await import("@openrouter/ai-sdk-provider");
+    const { reasoningEffort: effort } = endpoint;
     // Without `require_parameters`, OpenRouter drops the effort for a model that cannot honour it.
     const extraBody = effort === undefined ? {} : { reasoning: { effort }, provider: { require_parameters: true } };
-    return createOpenRouter({ ...connection, compatibility: "strict", extraBody }).chat(model);
+    const model = createOpenRouter({ ...connection, compatibility: "strict", extraBody }).chat(endpoint.model);
+    return wrapLanguageModel({ model, middleware: alternatingRoles(endpoint) });
   },
   ensemble: async ({ url, model, key }, { fetch }) => new EnsembleLanguageModel({ url, model, key, fetch }),
 };

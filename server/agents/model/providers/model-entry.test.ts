@@ -19,6 +19,8 @@ test.each<[Pick<EnsembleAgent, "api" | "url">, string, string]>([
 
 test.each<[Partial<EnsembleAgent>, string]>([
   [{ api: "azure" }, "url is required"],
+  [{ api: "azure", url: "https://a.example/openai/deployments/d/chat/completions" }, "Remove its path"],
+  [{ api: "azure", url: "https://a.example/openai/responses" }, "Remove its path"],
   [{ deployment: "d" }, "deployment is not supported"],
   [{ api: "ensemble", reasoningEffort: "low" }, "reasoningEffort low is not supported by the api ensemble. Remove it."],
   [{ api: "gemini", models: [{ model: "n", reasoningEffort: "max" }] }, "models/0/reasoningEffort max is not supported"],

@@ -10,6 +10,8 @@ import { addressOf, PROVIDERS } from "./providers.ts";
 
 /** Headers that belong to the transport. */
 const RESERVED_HEADERS = /^(?:host|connection|keep-alive|upgrade|expect|transfer-encoding|content-(?:length|type|encoding))$/i;
+/** Paths of the "Target URI" that Azure's portal shows, below which Azure has no Responses API. */
+const OPERATION_PATH = /\/openai\/(?:deployments\/|(?:v1\/)?(?:responses|chat\/completions)\/*$)/;
 
 /** Returns the models of an entry with the settings that they inherit from it. The default one is first. Pure. */
 export function modelsOf(entry: EnsembleAgent): [ModelChoice, ...ModelChoice[]] {
@@ -55,6 +57,9 @@ export function unsupportedSettings(entry: EnsembleAgent): string[] {
   const { api, url, models = [] } = entry;
   const { url: defaultUrl, efforts, hasDeployments } = PROVIDERS[api];
   const problems = url === undefined && defaultUrl === undefined ? [`url is required for the api ${api}.`] : [];
+  if (hasDeployments && OPERATION_PATH.test(url ?? "")) {
+    problems.push("url is the address of a deployment or an operation. Remove its path, and name the deployment in deployment.");
+  }
   const places = [["", entry] as const, ...models.map((choice, index) => [`models/${index}/`, choice] as const)];
   for (const [path, { deployment, reasoningEffort }] of places) {
     if (deployment !== undefined && !hasDeployments) problems.push(`${path}deployment is not supported by the api ${api}. Remove it.`);

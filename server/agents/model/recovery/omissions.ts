@@ -1,11 +1,11 @@
 import type { ModelMessage } from "ai";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
-import { hasImages } from "../model-messages.ts";
+import { hasImages, NO_ANSWER_TEXT } from "../model-messages.ts";
 import { asForeign } from "../requests/request-messages.ts";
 
 const NO_IMAGE = "(An image was omitted, because the model's endpoint rejects the conversation with it.)";
 const NO_CONTENT = "(Omitted, because the model's endpoint rejects the conversation with it.)";
-const NO_ANSWER: ModelMessage = { role: "assistant", content: "(no answer)" };
+const NO_ANSWER: ModelMessage = { role: "assistant", content: NO_ANSWER_TEXT };
 
 /** Content that a request replaces by notes. The prompt of the running turn is never omitted. */
 export interface Omission {

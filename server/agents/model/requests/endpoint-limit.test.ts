@@ -16,6 +16,8 @@ test.each<[Partial<EndpointError>, string | null, number | null]>([
   [{ status: 429, body: gemini("RequestsPerMinute") }, "rate_limited", 1500],
   [{ status: 429, body: gemini("RequestsPerDayPerProject") }, "exhausted", 1500],
   [{ status: 429, body: '{"error":{"code":"insufficient_quota"}}' }, "exhausted", null],
+  [{ status: 429, body: "Your 1-week quota has been exhausted." }, "exhausted", null],
+  [{ status: 429, body: "Resource has been exhausted (e.g. check quota)." }, "rate_limited", null],
   [{ status: 429, body: "Request too large for m on tokens per min" }, "exhausted", null],
   [{ status: 503, headers: { "retry-after": later } }, "overloaded", 120_000],
   [{ status: 503, headers: { "retry-after": later, date: "Wed, 02 Jan 2030 10:01:00 GMT" } }, "overloaded", 60_000],

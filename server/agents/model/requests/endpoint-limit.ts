@@ -10,7 +10,7 @@ const OVERLOADED: ReadonlySet<number> = new Set([503, 529]);
  * minute. The sentence "You exceeded your current quota" is none, because Gemini also uses it for limits per minute.
  */
 const EXHAUSTED =
-  /insufficient[_ ](?:quota|balance|credits)|exceeded_current_quota|spend_limit|"quotaId":\s*"[^"]*PerDay|\blimit: 0\b(?!\.\d)|request too large/i;
+  /insufficient[_ ](?:quota|balance|credits)|exceeded_current_quota|quota has been exhausted|spend_limit|"quotaId":\s*"[^"]*PerDay|\blimit: 0\b(?!\.\d)|request too large/i;
 /** The delay in Gemini's `google.rpc.RetryInfo`, in seconds. */
 const RETRY_INFO = /"retryDelay":\s*"(\d+(?:\.\d+)?)s"/;
 

@@ -8,7 +8,7 @@ import type { ModelFailure, ModelRequest } from "../model-request.ts";
 import { RedirectError, RejectionError, SilenceError } from "../requests/endpoint-fetch.ts";
 import { endpointError } from "./endpoint-error.ts";
 import { type EndpointLimit, endpointLimit } from "./endpoint-limit.ts";
-import { blamesContent, FILTERED, mayBlameContent, reasonIn, TOO_LONG } from "./rejection.ts";
+import { blamesContent, FILTERED, mayBlameContent, reasonIn, relayedReason, TOO_LONG } from "./rejection.ts";
 
 const SERVER_ERROR = 500;
 const REDACTED = "[redacted]";
@@ -79,7 +79,7 @@ function quoting(lead: string, said: string, isRejected: boolean): ModelFailure 
 /** Returns the endpoint's own error message. */
 function textOf(error: unknown): string {
   if (APICallError.isInstance(error)) return reasonIn(parsedJson(error.responseBody ?? "")) ?? error.message;
-  if (StreamProviderError.isInstance(error)) return error.message;
+  if (StreamProviderError.isInstance(error)) return relayedReason(error.data) ?? error.message;
   return reasonIn(error) ?? String(error);
 }
 

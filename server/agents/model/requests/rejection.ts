@@ -1,4 +1,5 @@
 import { isRecord } from "../../../core/util/is-record.ts";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
 
 /** Wordings by which endpoints reject a conversation that exceeds the model's context. */
 export const TOO_LONG =
@@ -31,5 +32,13 @@ export function reasonIn(value: unknown): string | undefined {
   if (!isRecord(value)) return undefined;
   // The event `response.failed` of OpenAI's Responses API has its error in `response`.
   const failed = isRecord(value["response"]) ? value["response"] : value;
-  return reasonIn(failed["error"] ?? value["error"]) ?? reasonIn(value["message"] ?? value["detail"]);
+  return reasonIn(failed["error"] ?? value["error"]) ?? relayedReason(value) ?? reasonIn(value["message"] ?? value["detail"]);
+}
+
+/** Returns the message of the provider behind OpenRouter, whose own message says only that the provider has returned an error. */
+export function relayedReason(error: unknown): string | undefined {
+  const raw = isRecord(error) && isRecord(error["metadata"]) ? error["metadata"]["raw"] : undefined;
+  if (typeof raw !== "string") return reasonIn(raw);
+  // The page of a proxy does not help the user.
+  return raw.trimStart().startsWith("<") ? undefined : reasonIn(parsedJson(raw) ?? raw);
 }

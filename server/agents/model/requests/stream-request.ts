@@ -86,7 +86,11 @@ export async function streamRequest(
     await sink.ready();
   }
   const [finishReason, usage, response] = await Promise.all([result.finishReason, result.usage, result.responseMessages]);
-  if (finishReason === "error" || finishReason === "interrupted") throw new Error("The answer was interrupted.");
+  const rawReason = await result.rawFinishReason;
+  if (finishReason === "error" && rawReason !== undefined) throw new Error(`The answer ended with the reason "${rawReason}".`);
+  // OpenRouter ends each complete answer with a reason, but its client does not report that one is missing.
+  const isCut = api === "openrouter" && finishReason === "other" && rawReason === undefined;
+  if (finishReason === "error" || finishReason === "interrupted" || isCut) throw new Error("The answer was interrupted.");
   return {
     messages: response
       .flatMap((message) => (message.role === "assistant" ? ownParts(message, calls) : []))
