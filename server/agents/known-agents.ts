@@ -55,6 +55,10 @@ export interface KnownAgent {
   readonly holdsGuidance?: boolean;
   /** Part of the errors with which it reports that it has lost its session, and cannot continue until it is restarted. */
   readonly lostSessionMessage?: string;
+  /** Whether it may discard the rest of a prompt that starts with a slash command. */
+  readonly discardsCommandContext?: boolean;
+  /** Slash commands with which it starts a conversation that it cannot reopen. The gateway rejects them. */
+  readonly clearCommands?: readonly string[];
   /** Notification with which it lists its background tasks, in `message.tasks`. */
   readonly taskListMethod?: string;
   /** `_meta` of the client's capabilities without which `session/delete` only archives a session. */
@@ -110,6 +114,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     },
     keyRetryNotification: { method: "_claude/sdkMessage", params: { message: { subtype: "api_retry", error_status: 401 } } },
     lostSessionMessage: "Please start a new session.",
+    clearCommands: ["clear", "reset", "new"],
     taskListMethod: "_claude/sdkMessage",
     fork: { countsCostFromZero: true },
   },
@@ -117,6 +122,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["codex", "codex-acp"],
     skillsFolder: ".agents/skills",
     omitsSubagentTokens: true,
+    discardsCommandContext: true,
     missingMcpTransports: ["sse"],
     commandVariable: "CODEX_THREAD_ID",
     signIn: { methods: ["chat-gpt-device-code"] },
@@ -130,6 +136,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     // Its only method reports success without signing in.
     signIn: { methods: [] },
     checkEnv: { OPENCODE_DB: ":memory:" },
+    discardsCommandContext: true,
     deleteCommand: { replaces: "acp", args: ["session", "delete"], notFoundMessage: "Session not found" },
     holdsGuidance: true,
     fork: { staysInFolder: true },

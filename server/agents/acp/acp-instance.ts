@@ -36,6 +36,7 @@ import { PromptFailure } from "./prompt-failure.ts";
 import { LINE_UNITS, readStderr } from "./read-stderr.ts";
 import { deleteSessions } from "./session-delete.ts";
 import { SessionReports } from "./session-reports.ts";
+import { rejectClearCommand, slashCommandOf } from "./slash-command.ts";
 import { isSlowRequest } from "./slow-requests.ts";
 import { StartProgress } from "./start-progress.ts";
 import { SubagentSessions } from "./subagent-sessions.ts";
@@ -346,11 +347,13 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   async #blocksOf(turn: AcpTurn, input: TurnInput): Promise<ContentBlock[]> {
+    rejectClearCommand(input.text, this.known);
     // A fork must see the new revision before the agent has the prompt.
     if (this.#session?.canFork) await this.#writer?.written;
     const blocks = await promptContent(input, this.#session?.promptCapabilities ?? {}, this.root, turn.output);
     if (turn.isCancelled || this.#restorer === null) return blocks;
-    const completed = await this.#restorer.complete(blocks, (event) => turn.output.emit(event));
+    const mayDiscard = this.known?.discardsCommandContext === true && slashCommandOf(input.text) !== undefined;
+    const completed = await this.#restorer.complete(blocks, (event) => turn.output.emit(event), mayDiscard);
     // After `context.restored`, which must be the agent's first event.
     for (const failure of this.#mcpFailures.splice(0)) turn.output.emit(failure);
     this.#reports.passTo(turn.output);

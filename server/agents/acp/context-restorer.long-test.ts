@@ -155,3 +155,14 @@ test("instructions come with each prompt until the agent has taken them, and aga
     "four",
   ]);
 });
+
+test("conversation and instructions are sent again after prompts whose additions the agent may have discarded", async () => {
+  const { complete, restorer } = restorerOf({}, ONE_MESSAGE, "Be brief.");
+  for (let count = 0; count < 6; count++) {
+    await restorer.complete([{ type: "text", text: "/status" }], () => undefined, true);
+    restorer.taken();
+  }
+  expect((await complete("Who am I?")).texts).toEqual(["Be brief.", expect.stringContaining("My name is Ann."), "Who am I?"]);
+  restorer.taken();
+  expect((await complete("Thanks")).texts).toEqual(["Thanks"]);
+});

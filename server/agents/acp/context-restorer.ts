@@ -51,6 +51,8 @@ export class ContextRestorer {
   #sentInstructions: string | undefined;
   /** See `StoredSession.movedTo`. */
   #movedTo: string | undefined;
+  /** Whether the agent may discard the additions to the last prompt. */
+  #mayDiscard = false;
 
   constructor(context: RestorerContext, session: OpenSession, writer: SessionWriter) {
     this.#context = context;
@@ -66,13 +68,16 @@ export class ContextRestorer {
    * restored.
    *
    * @param emit writes an event of the turn
+   * @param mayDiscard whether the agent may respond without reading the additions. The next prompt then includes them again.
    */
-  async complete(prompt: ContentBlock[], emit: (event: AgentEvent) => void): Promise<ContentBlock[]> {
+  async complete(prompt: ContentBlock[], emit: (event: AgentEvent) => void, mayDiscard = false): Promise<ContentBlock[]> {
+    this.#mayDiscard = mayDiscard;
     return this.#withMove(this.#withInstructions(await this.#withConversation(prompt, emit)));
   }
 
   /** Called when the agent responds to a prompt. */
   taken(): void {
+    if (this.#mayDiscard) return;
     if (this.#phase !== "sent" && this.#sentInstructions === undefined && this.#movedTo === undefined) return;
     this.#movedTo = undefined;
     if (this.#phase === "sent") this.#phase = "done";
@@ -106,7 +111,7 @@ export class ContextRestorer {
       return prompt;
     }
     this.#phase = "sent";
-    this.#attempts++;
+    if (!this.#mayDiscard) this.#attempts++;
     this.#store({ attempts: this.#attempts });
     return this.#with(prompt, "conversation:///history.txt", history);
   }
