@@ -107,7 +107,9 @@ test("a message lists the tool calls of its turn in order, with their outcome; i
   const log = new Log();
   log.add(
     started("t1", "go"),
-    call("t1", "a", { title: "First" }),
+    call("t1", "a", { title: "Terminal" }),
+    { type: "tool_call_update", turnId: "t1", toolCallId: "a", title: "First" },
+    { type: "tool_call_update", turnId: "t1", toolCallId: "a", status: "in_progress" },
     { type: "tool_call", turnId: "t1", toolCallId: "a", toolName: "run", input: {} },
     call("t1", "b"),
     { type: "tool_error", turnId: "t1", toolCallId: "b", message: "no" },

@@ -62,14 +62,15 @@ const LAST_BOUNDARY = `
 
 /**
  * Tool calls of the turns that end in a range of the log, newest first, up to a number of bytes. A tool call takes more than 48 bytes
- * beside its texts.
+ * beside its texts. Its title is the last one that was reported.
  */
 const TOOL_CALLS = `
   WITH calls AS (
       SELECT min(seq) AS first, json ->> '$.turnId' AS turnId, json ->> '$.toolCallId' AS toolCallId, json ->> '$.toolName' AS toolName,
-        json ->> '$.title' AS title, sum(type = 'tool_result') AS results, sum(type = 'tool_error' AND json ->> '$.interrupted' IS NULL) AS errors
+        (json_group_array(json ->> '$.title' ORDER BY seq) FILTER (WHERE json ->> '$.title' IS NOT NULL)) ->> '$[#-1]' AS title,
+        sum(type = 'tool_result') AS results, sum(type = 'tool_error' AND json ->> '$.interrupted' IS NULL) AS errors
       FROM events
-      WHERE seq BETWEEN ${TURN_START} AND ? AND type IN ('tool_call_start', 'tool_call', 'tool_result', 'tool_error')
+      WHERE seq BETWEEN ${TURN_START} AND ? AND type IN ('tool_call_start', 'tool_call', 'tool_call_update', 'tool_result', 'tool_error')
       GROUP BY turnId, toolCallId),
     measured AS (SELECT *, 48 + octet_length(toolCallId) + octet_length(toolName) + coalesce(octet_length(title), 0) AS bytes FROM calls),
     sized AS (SELECT *, sum(bytes) OVER (ORDER BY first DESC) - bytes AS newer FROM measured)
