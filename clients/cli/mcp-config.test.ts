@@ -1,5 +1,8 @@
-import { expect, test } from "vitest";
-import { type McpServerOptions, mcpServerOf } from "./mcp-config.ts";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { type McpServerOptions, mcpServerOf, readMcpConfig } from "./mcp-config.ts";
 
 const serverOf = (words: string[], options: Partial<McpServerOptions>) =>
   mcpServerOf(words, { env: [], header: [], transport: undefined, ...options }, { env: { TOKEN: "own" }, ask: async (name) => `${name}?` });
@@ -19,4 +22,23 @@ test("a URL takes headers from the command line or asks for them", async () => {
     headers: { "X-Time": "12:30", Authorization: "Authorization?" },
     type: "sse",
   });
+});
+
+async function fileWith(text: string): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), "mcp-config-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const path = join(folder, ".mcp.json");
+  await writeFile(path, text);
+  return path;
+}
+
+test("a file refers to variables of the environment, with or without a default", async () => {
+  const path = await fileWith(`{"mcpServers": {"docs": {"url": "\${BASE:-https://example.com}/mcp", "headers": {"Key": "\${TOKEN}"}}}}`);
+  expect(readMcpConfig(path, { TOKEN: 'a"b' }).mcpServers).toEqual({ docs: { url: "https://example.com/mcp", headers: { Key: 'a"b' } } });
+  expect(() => readMcpConfig(path, {})).toThrow("refers to the variable TOKEN, which is not set.");
+});
+
+test("the error for an invalid file names the place", async () => {
+  const path = await fileWith('{\n  "mcpServers": {},\n}');
+  expect(() => readMcpConfig(path)).toThrow("is no valid JSON. See line 3 column 1.");
 });

@@ -48,9 +48,22 @@ function splitAt(text: string, separator: string): [name: string, value?: string
 }
 
 /** Reads the file of `--mcp-config`, and returns the field for a new session; none without a file. @throws UsageError */
-export function readMcpConfig(path: string | undefined): { mcpServers?: Record<string, McpServerConfig> } {
+export function readMcpConfig(
+  path: string | undefined,
+  env: SecretSources["env"] = process.env,
+): { mcpServers?: Record<string, McpServerConfig> } {
   if (path === undefined) return {};
   const { mcpServers } = (readJson(path) ?? {}) as { mcpServers?: Record<string, McpServerConfig> };
   if (mcpServers === undefined) throw new UsageError(`${path} must contain an object like {"mcpServers": {"NAME": {"command": …}}}.`);
-  return { mcpServers };
+  const expand = (_key: string, value: unknown) => (typeof value === "string" ? withVariables(value, env, path) : value);
+  return { mcpServers: JSON.parse(JSON.stringify(mcpServers), expand) as Record<string, McpServerConfig> };
+}
+
+/** Replaces references to environment variables, with an optional default after `:-`, as Claude Code does. @throws UsageError */
+function withVariables(text: string, env: SecretSources["env"], path: string): string {
+  return text.replace(/\$\{([A-Za-z_]\w*)(?::-([^}]*))?\}/g, (_match, name: string, fallback: string | undefined) => {
+    const value = env[name] ?? fallback;
+    if (value === undefined) throw new UsageError(`${path} refers to the variable ${name}, which is not set.`);
+    return value;
+  });
 }
