@@ -12,6 +12,7 @@ import type {
 } from "#sdk";
 import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/view";
 import { type DiffLine, diffLines } from "../shared/line-diff.ts";
+import { withoutFence } from "../shared/without-fence.ts";
 import { fewLines, harmless, oneLine, type Style } from "./style.ts";
 
 const TITLE_LENGTH = 200;
@@ -77,7 +78,7 @@ function linesOf(event: SessionItem, { activeTurn: turn, context }: Pick<Session
       ].join("\n");
     }
     case "tool_error":
-      return `${style("red", "✗")} ${called(event.toolCallId)}: ${oneLine(event.message, RESULT_LENGTH)}`;
+      return `${style("red", "✗")} ${called(event.toolCallId)}: ${oneLine(withoutFence(event.message), RESULT_LENGTH)}`;
     case "terminal.complete":
       return style("dim", `    └ ${event.signal === undefined ? `exit ${event.exitCode ?? "unknown"}` : harmless(event.signal)}`);
     case "plan.updated":
@@ -219,7 +220,7 @@ function shortResult(output: unknown): string[] {
 function blockLines(block: ToolContent, style: Style): string[] {
   switch (block.type) {
     case "text":
-      return fewLines(block.text, RESULT_LINES).map((text) => `  ${text}`);
+      return fewLines(withoutFence(block.text), RESULT_LINES).map((text) => `  ${text}`);
     case "diff": {
       const lines = diffLines(block.oldText, block.newText);
       const shown = lines.slice(0, DIFF_LINES).map((diffLine) => `  ${paintDiff(diffLine, style)}`);

@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { DiffBlock, ToolContent, TurnStarted } from "#sdk";
 import { type ToolItem, titleOf } from "#sdk/view";
+import { withoutFence } from "../../../shared/without-fence.ts";
 import { LaterFileDiff } from "../content/later-diff.tsx";
 import { MediaView } from "../content/media.tsx";
 import { Terminal } from "../content/terminal.tsx";
@@ -60,7 +61,7 @@ export const Tool = memo(({ tool, permission, start }: ToolProps) => {
         <Terminal key={terminal.id} terminal={terminal} start={start} />
       ))}
       {terminals.length === 0 && <Output content={content} output={tool.output} />}
-      {tool.error !== undefined && <p class="bad error">{visibleText(tool.error)}</p>}
+      {tool.error !== undefined && <p class="bad error">{visibleText(withoutFence(tool.error))}</p>}
     </section>
   );
 });
@@ -126,7 +127,7 @@ function Output({ content, output }: { content: readonly ToolContent[]; output: 
     if (block.type !== "text") return null;
     const { media, text: description } = block;
     return media === undefined ? (
-      <Value key={index} value={description} />
+      <Value key={index} value={withoutFence(description)} />
     ) : (
       <MediaView key={index} media={media} description={description} />
     );

@@ -162,7 +162,7 @@ function FirstSteps(): JSX.Element {
     <>
       <Examples tasks={isDemo ? text.exampleTasks : text.modelTasks} />
       {known.length > 0 && known.every(({ kind }) => kind === "demo") && <p class="soft">{text.onlyDemos}</p>}
-      {chosen !== undefined && !isDemo && <p class="soft">{text.agentIsReady(chosen.title, chosen.description)}</p>}
+      {chosen !== undefined && !isDemo && <p class="soft">{text.agentOfTask(chosen.title, chosen.description)}</p>}
     </>
   );
 }

@@ -5,7 +5,7 @@ export const agentSettingsText = {
   asking: "Asking the agent for its modes and options…",
   none: "This agent has no modes or options.",
   mode: "Mode",
-  byDefault: (name: string | undefined) => (name === undefined ? "Default" : `Default (${name})`),
+  byDefault: (name: string | undefined) => (name === undefined ? "Default" : /^default\b/i.test(name) ? "Not set" : `Default (${name})`),
   on: "On",
   off: "Off",
 };
