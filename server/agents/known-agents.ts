@@ -55,6 +55,8 @@ export interface KnownAgent {
   readonly holdsGuidance?: boolean;
   /** Part of the errors with which it reports that it has lost its session, and cannot continue until it is restarted. */
   readonly lostSessionMessage?: string;
+  /** Part of a warning that it reopens a session with another model. It is not shown, because the gateway then applies the chosen one. */
+  readonly resumedModelNotice?: string;
   /** Whether it may discard the rest of a prompt that starts with a slash command. */
   readonly discardsCommandContext?: boolean;
   /** Slash commands with which it starts a conversation that it cannot reopen. The gateway rejects them. */
@@ -106,6 +108,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     commandVariable: "CLAUDE_CODE_CHILD_SESSION",
     sessionMeta: {
       claudeCode: {
+        // A suggestion costs a request with the whole context after each turn, and no client shows it.
+        options: { promptSuggestions: false },
         emitRawSDKMessages: [
           { type: "system", subtype: "api_retry" },
           { type: "system", subtype: "background_tasks_changed" },
@@ -122,6 +126,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["codex", "codex-acp"],
     skillsFolder: ".agents/skills",
     omitsSubagentTokens: true,
+    resumedModelNotice: "but is resuming with",
     discardsCommandContext: true,
     missingMcpTransports: ["sse"],
     commandVariable: "CODEX_THREAD_ID",

@@ -371,7 +371,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     // While the session is being opened, the agent may replay updates of its former process.
     const isOpening = this.sessionId === null;
     if (this.#setup.update(update)) return;
-    this.#reports.update(update, this.#turn?.output);
+    this.#reports.update(update, this.#turn?.output, this.known);
     if (isOpening) {
       this.#usage.replay(update);
       return;

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { knownAgentNamed } from "../known-agents.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
 import { showsAddition } from "./context-restorer.ts";
 import { SessionReports } from "./session-reports.ts";
@@ -18,6 +19,14 @@ test("the latest notices from outside of a turn arrive once, in the next turn", 
   reports.passTo(output);
   expect(output.recorded).toHaveLength(20);
   expect(output.recorded.at(-1)).toEqual({ type: "agent.notice", severity: "info", title: "29" });
+});
+
+test("a warning about the model with which an agent reopens its session is not shown", () => {
+  const [reports, output] = [new SessionReports(undefined, clean), new RecordingOutput()];
+  for (const title of ["This session was recorded with model `a` but is resuming with `b`.", "The disk is full."]) {
+    reports.update({ sessionUpdate: "notice", severity: "warning", title }, output, knownAgentNamed("codex-acp"));
+  }
+  expect(output.recorded).toMatchObject([{ title: "The disk is full." }]);
 });
 
 test("a usage limit is reported when it is near or reached, and not repeated", () => {

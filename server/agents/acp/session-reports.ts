@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { truncate } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
+import type { KnownAgent } from "../known-agents.ts";
 import type { AgentContext, TurnOutput } from "../runtime/agent-runtime.ts";
 import { textField } from "./json-fields.ts";
 import { failureIn, type Notice, noticeIn, usageLimitIn } from "./reported-notices.ts";
@@ -35,11 +36,11 @@ export class SessionReports {
    *
    * @param output of the running turn; undefined if there is none
    */
-  update(update: unknown, output: Output | undefined): void {
+  update(update: unknown, output: Output | undefined, { resumedModelNotice }: Pick<KnownAgent, "resumedModelNotice"> = {}): void {
     if (!isRecord(update)) return;
     if (update["sessionUpdate"] === "session_info_update") this.#setTitle(textField(update, "title"));
     const found = noticeIn(update) ?? failureIn(update) ?? this.#ifNew(usageLimitIn(update));
-    if (found === undefined) return;
+    if (found === undefined || (resumedModelNotice !== undefined && found.title.includes(resumedModelNotice))) return;
     const notice = { ...found, title: this.#shown(found.title, MAX_TITLE_LENGTH) };
     if (found.description !== undefined) notice.description = this.#shown(found.description, MAX_DESCRIPTION_LENGTH);
     if (output === undefined) this.#waiting = [...this.#waiting, notice].slice(-MAX_WAITING_NOTICES);
