@@ -59,7 +59,7 @@ function AgentRow({ agent, maySignIn }: { agent: Agent; maySignIn: boolean }): J
     }
   };
   return (
-    <div class="setting">
+    <div class="setting wraps">
       <div>
         <span dir="auto">{title}</span> <code class="soft">{agentType}</code>
         {description !== "" && <p class="soft">{description}</p>}
