@@ -95,10 +95,14 @@ async function transcriptsWith(text: string, { home }: Rig): Promise<string[]> {
   for (const path of await readdir(home, { recursive: true })) {
     if (path.endsWith(".jsonl") && (await readFile(join(home, path), "utf8")).includes(text)) found.push(path);
     if (!path.endsWith("opencode.db")) continue;
-    using database = new DatabaseSync(join(home, path), { readOnly: true, timeout: 5000 });
-    const tables = database.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").all();
-    const names = tables.map(({ name }) => String(name));
-    found.push(...names.filter((name) => JSON.stringify(database.prepare(`SELECT * FROM "${name}"`).all()).includes(text)));
+    const database = new DatabaseSync(join(home, path), { readOnly: true, timeout: 5000 });
+    try {
+      const tables = database.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").all();
+      const names = tables.map(({ name }) => String(name));
+      found.push(...names.filter((name) => JSON.stringify(database.prepare(`SELECT * FROM "${name}"`).all()).includes(text)));
+    } finally {
+      database.close();
+    }
   }
   return found;
 }
