@@ -70,7 +70,7 @@ test("a newcomer with one key tests the agent, gives it a task, and finds everyt
     expect(JSON.stringify(endpoint.requests.at(-1)?.body.messages)).toContain("cat hello.txt");
 
     await page.locator(".turn.finished").nth(1).waitFor();
-    await page.locator(".composer textarea").fill("Go on");
+    await page.locator(".composer textarea").fill("Continue");
     await page.locator(".composer textarea").press("Enter");
     const wait = page.getByText(/rate limit is reached\. Retrying in \d min \d+ s\. Reason: Slow down\./);
     await wait.waitFor();

@@ -28,7 +28,7 @@ export interface StoredSession {
   readonly program?: string;
   /** Changes before each turn, so that a fork notices later turns. Absent if the agent cannot fork. */
   readonly revision?: string;
-  /** Workspace of a fork, until the agent was told that the paths in its session are those of the original. */
+  /** Workspace of a fork, until the agent was notified that the paths in its session are those of the original. */
   readonly movedTo?: string;
 }
 

@@ -86,7 +86,7 @@ export class ContextRestorer {
     this.#store();
   }
 
-  /** Tells the agent of a fork about its workspace. It would otherwise change the original's files, by the paths of its earlier tool calls. */
+  /** Reports its workspace to the agent of a fork. It would otherwise change the original's files, by the paths of its earlier tool calls. */
   #withMove(prompt: ContentBlock[]): ContentBlock[] {
     if (this.#movedTo === undefined) return prompt;
     const note = `This conversation was forked. It continues in ${this.#movedTo}, which has copies of the files. The working directory of the earlier messages belongs to another session now: do not use its absolute paths.`;

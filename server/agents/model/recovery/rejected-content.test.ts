@@ -17,7 +17,7 @@ test("rejected content stays omitted after a restart, but not later content, and
     },
   };
   const load = () => AgentState.load({ memory, warn: () => undefined });
-  const prompts = [withImage("broken"), userMessage("Never mind"), withImage("valid"), userMessage("Go on")];
+  const prompts = [withImage("broken"), userMessage("Never mind"), withImage("valid"), userMessage("Continue")];
   await new RejectedContent(await load(), "m", turnsOf(prompts.slice(0, 2))).remember({ images: "unanswered", unanswered: false });
   const imagesFor = async (model: string) =>
     JSON.stringify(new RejectedContent(await load(), model, turnsOf(prompts)).omit(prompts, NO_OMISSION)).match(/broken|valid/g);
