@@ -234,7 +234,15 @@ export interface NoteItem extends Item<"note"> {
 }
 
 /** The events that are shown as notes. */
-export type NoteEvent = Steered | AgentNotice | ContextRestored | FilesSkipped | McpServerFailed | SandboxProvisioning | SandboxInit | SandboxRemoved;
+export type NoteEvent =
+  | Steered
+  | AgentNotice
+  | ContextRestored
+  | FilesSkipped
+  | McpServerFailed
+  | SandboxProvisioning
+  | SandboxInit
+  | SandboxRemoved;
 
 /** A file that was changed once or more, by the agent or because a user restored an earlier version. */
 export interface ChangedFile {

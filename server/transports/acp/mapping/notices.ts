@@ -1,4 +1,11 @@
-import type { AgentNotice, AgentRetrying, AgentStarting, ContextRestored, FilesSkipped, McpServerFailed } from "../../../../generated/gateway/types.ts";
+import type {
+  AgentNotice,
+  AgentRetrying,
+  AgentStarting,
+  ContextRestored,
+  FilesSkipped,
+  McpServerFailed,
+} from "../../../../generated/gateway/types.ts";
 
 /** Events that people should know of, but for which the protocol has no update. */
 export type NoticeEvent = AgentNotice | AgentRetrying | AgentStarting | ContextRestored | FilesSkipped | McpServerFailed;
