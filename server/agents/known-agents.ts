@@ -51,7 +51,7 @@ export interface KnownAgent {
   readonly deleteCommand?: DeleteCommand;
   /** Whether the usage of a prompt excludes its sub-agents, for which it reports only the size of each request. */
   readonly omitsSubagentTokens?: boolean;
-  /** Whether a cancellation kills its running command, so that guidance has to wait for the end of the tool call. */
+  /** Whether guidance has to wait for the end of a tool call, because the agent would kill its command or stop reporting the output. */
   readonly holdsGuidance?: boolean;
   /** Part of the errors with which it reports that it has lost its session, and cannot continue until it is restarted. */
   readonly lostSessionMessage?: string;
@@ -120,6 +120,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     lostSessionMessage: "Please start a new session.",
     clearCommands: ["clear", "reset", "new"],
     taskListMethod: "_claude/sdkMessage",
+    holdsGuidance: true,
     fork: { countsCostFromZero: true },
   },
   {

@@ -8,17 +8,23 @@ import type { Step } from "../model/scripted-model.ts";
 import { completionOf, type PromptOptions, type ScriptedSession, wasSent } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
 
+/** Words that `HELD` prints before and after its release. */
+export const HELD_OUTPUT = { before: "TAMARIND", after: "RAMBUTAN" } as const;
 /**
  * Runs until the file `released` exists. It holds a lock for as long as it lives. It reports its start after a second, because Codex kills
  * a command that is stopped at once, but not one that has run for a while.
  */
-const HELD_SCRIPT = "exec 9>lock; flock 9; sleep 1; touch began; until [ -e released ]; do sleep 0.1; done; touch finished\n";
+const HELD_SCRIPT = `exec 9>lock; flock 9; sleep 1
+echo ${HELD_OUTPUT.before}; touch began
+until [ -e released ]; do sleep 0.1; done
+echo ${HELD_OUTPUT.after}; touch finished
+`;
 export const HELD: Step = { run: "sh held.sh" };
 const POLL_MS = 50;
 /** Time for guidance to interrupt a command. No event reports that an agent has left a command running. */
 const GUIDANCE_MS = 15_000;
-/** Time for an agent to move a command to the background. */
-const BACKGROUND_MS = 3_000;
+/** Time for an agent to react to guidance, for example by moving its command to the background. */
+export const REACTION_MS = 3_000;
 
 /** Checks of what happens to a running command. */
 export const INTERRUPTION_CHECKS: Checks = {
@@ -40,7 +46,7 @@ export const INTERRUPTION_CHECKS: Checks = {
     await session.joined.steer("Also use GUAVA");
     assert(await releaseCommand(session), "The command was cancelled.");
     await completionOf(turn);
-    // Claude Code moves its command to the background, and may end its turn before the second guidance.
+    // An agent may end its turn before the second guidance.
     for (let waited = 0; !wasSent(rig.model, "GUAVA") && waited < GUIDANCE_MS; waited += POLL_MS) await sleep(POLL_MS);
     const last = rig.model.requests.findLast(({ body }) => body.includes("GUAVA"));
     assert(last?.body.includes("PAPAYA"), "The model did not receive all guidance.");
@@ -56,10 +62,10 @@ export const INTERRUPTION_CHECKS: Checks = {
   },
 
   async "stop after guidance ends the command"(session) {
-    // Claude Code moves its command to the background when guidance arrives, and continues with the next step.
+    // An agent may leave its command in the background when guidance arrives, and continue with the next step.
     const turn = await beginHeldCommand(session, [HELD, { run: "sleep 60" }]);
     await session.joined.steer("Also use PAPAYA");
-    await sleep(BACKGROUND_MS);
+    await sleep(REACTION_MS);
     await session.joined.stop();
     assert.equal((await turn.ended).type, "turn_stopped");
     assert(!(await releaseCommand(session)), "The command continued after the stop.");

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
 import { completionOf, wasSent } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
 import { chargeOf } from "./history.ts";
-import { beginHeldCommand, HELD, releaseCommand } from "./interruptions.ts";
+import { beginHeldCommand, HELD, HELD_OUTPUT, REACTION_MS, releaseCommand } from "./interruptions.ts";
 import { describeSettings, modelOption } from "./settings.ts";
 import { SPREADSHEET } from "./turns.ts";
 
@@ -21,15 +22,16 @@ export const JOURNEY_CHECKS: Checks = {
     const steps = [{ run: `grep -a -o cells attachments/${SPREADSHEET.name} | tr a-z A-Z` }, HELD];
     const turn = await beginHeldCommand(session, steps, { attachments: [SPREADSHEET] });
     await session.joined.steer("Also use PAPAYA");
+    await sleep(REACTION_MS);
     assert(await releaseCommand(session), "The command was cancelled.");
     const { end } = await completionOf(turn);
-    // Claude Code spends a request on the end of a background command, which the turn after the restart would include.
-    await session.run();
     await rig.restart("SIGTERM");
 
     let stored = "";
     for await (const event of rig.rest.sessions.events({ sessionId: session.id })) stored += JSON.stringify(event);
     assert(stored.includes("CELLS"), "The output of the command that read the spreadsheet is lost.");
+    assert(stored.includes(HELD_OUTPUT.before), "The output from before the guidance is lost.");
+    assert(stored.includes(HELD_OUTPUT.after), "The output from after the guidance is lost.");
     assert(stored.includes(JSON.stringify(end.usage)), "The usage of the turn is lost.");
     const after = await session.run();
     assert(wasSent(after, "PAPAYA") && wasSent(after, "CELLS"), "The model lacks the guidance or the output.");

@@ -316,7 +316,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   steer(content: string): boolean {
-    const delivery = this.#session?.canSteer ? "inject" : this.known?.holdsGuidance ? "hold" : "interrupt";
+    const delivery = { isHeld: this.known?.holdsGuidance === true, isInjected: this.#session?.canSteer === true };
     return this.#runner.steer(content, delivery);
   }
 

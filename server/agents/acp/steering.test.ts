@@ -3,7 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { announcesSteering, type Delivery, Steering } from "./steering.ts";
 
 /** Creates a running turn whose agent answers `_session/steering` with `answer`. */
-function running(answer: () => Promise<unknown>, delivery: Delivery = "inject") {
+function running(answer: () => Promise<unknown>, delivery: Delivery = { isHeld: false, isInjected: true }) {
   const tool = Promise.withResolvers<void>();
   const requests = new AbortController();
   const kept: string[] = [];
@@ -23,6 +23,7 @@ function running(answer: () => Promise<unknown>, delivery: Delivery = "inject") 
   return { turn, kept, prompts, steering, endTool: tool.resolve };
 }
 
+const HELD: Delivery = { isHeld: true, isInjected: false };
 const never = () => new Promise<never>(() => undefined);
 
 test.each([
@@ -75,7 +76,7 @@ test.each<[string, (held: ReturnType<typeof running>) => unknown]>([
 ])("held guidance interrupts the agent when %s", async (_, release) => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const held = running(never, "hold");
+  const held = running(never, HELD);
   await vi.advanceTimersByTimeAsync(LIMITS.guidanceHold - 1000);
   expect(held.prompts.cancel).not.toHaveBeenCalled();
   await release(held);
@@ -83,8 +84,20 @@ test.each<[string, (held: ReturnType<typeof running>) => unknown]>([
   expect(held.kept).toEqual(["first", "second"]);
 });
 
+test("held guidance is injected when the tool call ends, and cancels nothing", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { prompts, steering, endTool } = running(async () => ({ outcome: "injected" }), { isHeld: true, isInjected: true });
+  await vi.advanceTimersByTimeAsync(LIMITS.guidanceHold - 1000);
+  expect(prompts.steer).not.toHaveBeenCalled();
+  endTool();
+  await steering.delivered;
+  expect(prompts.steer.mock.calls).toEqual([["first"], ["second"]]);
+  expect(prompts.cancel).not.toHaveBeenCalled();
+});
+
 test("a stop discards held guidance", async () => {
-  const { turn, kept, steering } = running(never, "hold");
+  const { turn, kept, steering } = running(never, HELD);
   await Promise.resolve();
   turn.isCancelled = true;
   turn.cancelRequests();

@@ -13,14 +13,13 @@ const ACCEPTED: readonly unknown[] = ["injected", "startedNewTurn"];
 type SteeredTurn = Pick<AcpTurn, "isCancelled" | "isGuided" | "withdrawn" | "guide" | "cancelRequests" | "whileToolRuns">;
 type Prompts = Pick<AgentPrompts, "isPrompted" | "steer" | "cancel">;
 
-/**
- * Way in which guidance reaches an agent:
- *
- * - `inject`: by `_session/steering`, while its prompt continues;
- * - `interrupt`: its prompt is cancelled, and the guidance becomes the next one;
- * - `hold`: like `interrupt`, but after its running tool calls, or after `guidanceHold`.
- */
-export type Delivery = "inject" | "hold" | "interrupt";
+/** Way in which guidance reaches an agent. */
+export interface Delivery {
+  /** Whether it first waits for the running tool calls, for at most `guidanceHold`. */
+  readonly isHeld: boolean;
+  /** Whether it is sent by `_session/steering`. Otherwise the prompt is cancelled, and the guidance becomes the next one. */
+  readonly isInjected: boolean;
+}
 
 /** Whether an agent announces the extension `_session/steering`. */
 export function announcesSteering({ _meta: meta }: InitializeResponse): boolean {
@@ -51,14 +50,14 @@ export class Steering {
     return this.#accepted === turn;
   }
 
-  steer(turn: SteeredTurn, content: string, delivery: Delivery): void {
-    if (delivery === "interrupt") {
+  steer(turn: SteeredTurn, content: string, { isHeld, isInjected }: Delivery): void {
+    if (!isHeld && !isInjected) {
       this.#interrupt(turn, content);
       return;
     }
     this.#delivered = this.#delivered.then(async () => {
-      if (delivery === "hold") await this.#hold(turn);
-      if (delivery === "inject" && (await this.#inject(turn, content))) this.#accepted = turn;
+      if (isHeld) await this.#hold(turn);
+      if (isInjected && (await this.#inject(turn, content))) this.#accepted = turn;
       else if (!turn.isCancelled) this.#interrupt(turn, content);
     });
   }
