@@ -30,11 +30,17 @@ interface SettingFieldsProps {
   readonly values: SettingValues | undefined;
   /** Values that replace the agent's defaults, for example those of a project. */
   readonly defaults?: SettingValues | undefined;
+  /** Called with the modes and options that the agent offers. */
+  readonly onLoad?: (offered: AgentSettings) => void;
 }
 
 /** Fields of a form for the mode and the options that an agent offers. `settingsIn` reads them. */
-export function SettingFields({ agentType, values, defaults }: SettingFieldsProps): JSX.Element {
-  const { value: offered, problem } = useLoaded(async () => (await rest.agents.settings({ agentType })).body, [agentType]);
+export function SettingFields({ agentType, values, defaults, onLoad }: SettingFieldsProps): JSX.Element {
+  const { value: offered, problem } = useLoaded(async () => {
+    const { body } = await rest.agents.settings({ agentType });
+    onLoad?.(body);
+    return body;
+  }, [agentType]);
   const [chosen, usuals] = [byFieldName(values), byFieldName(defaults)];
   const known = offered === null ? [] : fieldsOf(offered);
   const others = [...chosen.keys()].filter((name) => !known.some((field) => field.name === name));
@@ -73,6 +79,17 @@ export function settingsIn(form: Readonly<Record<string, string>>): SettingValue
   const modeId = form[MODE_FIELD];
   if (!modeId && options.length === 0) return null;
   return { ...(modeId ? { modeId } : {}), ...(options.length === 0 ? {} : { options: Object.fromEntries(options) }) };
+}
+
+/** Lists chosen values by their names, or by their IDs if the agent does not offer them. */
+export function summaryOf(values: SettingValues, offered: AgentSettings | null): string {
+  const fields = offered === null ? [] : fieldsOf(offered);
+  const names = [...byFieldName(values)].map(([name, value]) => {
+    const field = fields.find((candidate) => candidate.name === name);
+    const choice = field?.choices.find(([candidate]) => candidate === value)?.[1] ?? value;
+    return name.startsWith(BOOLEAN_PREFIX) ? `${field?.label ?? optionIdOf(name)}: ${choice}` : choice;
+  });
+  return names.join(", ");
 }
 
 function fieldsOf(settings: AgentSettings): SettingField[] {

@@ -79,7 +79,7 @@ function NewTask(): JSX.Element {
     const project = chosenProject.value;
     if (agents.value === null) await connected().then(loadAgents);
     const agent = chosenAgent();
-    const settings = agent && taskSettings.value.get(agent.agentType);
+    const settings = agent && taskSettings.value.get(agent.agentType)?.values;
     const taskOptions = {
       ...(agent === undefined ? {} : { agentType: agent.agentType }),
       ...(settings === undefined ? {} : { settings }),

@@ -1,21 +1,20 @@
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
-import type { Agent, SettingValues } from "#sdk";
+import type { Agent } from "#sdk";
 import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
+import type { ChosenSettings } from "./task-settings-dialog.tsx";
 
 const loadDialog = async () => (await import("./task-settings-dialog.tsx")).TaskSettingsDialog;
 
 /** Settings of the next new tasks, by agent type. */
-export const taskSettings = signal<ReadonlyMap<string, SettingValues | undefined>>(new Map());
+export const taskSettings = signal<ReadonlyMap<string, ChosenSettings | undefined>>(new Map());
 const isChoosing = signal(false);
 
 /** Shows the settings that are chosen for a new task, and opens their dialog. */
 export function TaskSettingsButton({ agent }: { agent: Agent }): JSX.Element {
-  const { modeId, options = {} } = taskSettings.value.get(agent.agentType) ?? {};
-  const values = Object.entries(options).map(([optionId, value]) => (typeof value === "string" ? value : `${optionId}: ${value}`));
-  const summary = [...(modeId === undefined ? [] : [modeId]), ...values].join(", ");
+  const summary = taskSettings.value.get(agent.agentType)?.summary ?? "";
   const openDialog = () => {
     isChoosing.value = true;
   };
@@ -28,12 +27,12 @@ export function TaskSettingsButton({ agent }: { agent: Agent }): JSX.Element {
 
 /** The dialog of `TaskSettingsButton`. It has a form, so it must be outside of the composer. */
 export function TaskSettings({ agent }: { agent: Agent }): JSX.Element | null {
-  const onChoose = (values: SettingValues | undefined) => {
-    taskSettings.value = new Map(taskSettings.value).set(agent.agentType, values);
+  const onChoose = (chosen: ChosenSettings | undefined) => {
+    taskSettings.value = new Map(taskSettings.value).set(agent.agentType, chosen);
   };
   const onClose = () => {
     isChoosing.value = false;
   };
-  const values = taskSettings.value.get(agent.agentType);
+  const values = taskSettings.value.get(agent.agentType)?.values;
   return isChoosing.value ? <Later load={loadDialog} properties={{ agent, values, onChoose, onClose }} /> : null;
 }
