@@ -32,6 +32,13 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     cause: "OpenCode signs in only by the menus of `opencode auth login`, which need a terminal.",
   },
   {
+    check: "shows the first output of a long command",
+    agents: ["codex"],
+    failure: /only the later output/,
+    cause:
+      "Codex streams output only after a command's first 150 ms, and `codex-acp` omits the whole output at the end if any was streamed. It sends it only in a replay of the entire session.",
+  },
+  {
     check: "counts the tokens of every request",
     agents: ["opencode"],
     failure: /counts 1000 of 3000/,

@@ -8,6 +8,8 @@ export interface KnownAgent {
   readonly skillsFolder: string;
   /** Client capabilities with which it reports the work of its sub-agents, in place of the protocol's draft `subagents`. */
   readonly subagentCapabilities?: Readonly<Record<string, unknown>>;
+  /** Client capabilities without which it omits output of the commands that it runs itself. */
+  readonly outputCapabilities?: Readonly<Record<string, unknown>>;
   /** Transports of MCP servers that it does not announce. Users cannot set such a server. */
   readonly missingMcpTransports?: readonly McpTransport[];
   /** Environment variables without which it ignores MCP servers. It receives them only together with a server. */
@@ -126,6 +128,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["codex", "codex-acp"],
     skillsFolder: ".agents/skills",
+    // It then reports the whole output of a command that reads, lists or searches, instead of streaming all but the start.
+    outputCapabilities: { _meta: { terminal_output: true } },
     omitsSubagentTokens: true,
     resumedModelNotice: "but is resuming with",
     discardsCommandContext: true,

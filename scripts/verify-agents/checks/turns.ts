@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { execFileSync, spawn } from "node:child_process";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { USAGE } from "../model/model-api.ts";
 import { wasSent } from "../rig/scripted-session.ts";
@@ -50,6 +51,23 @@ export const TURN_CHECKS: Checks = {
     const turn = await session.run([{ run: "echo result | tr a-z A-Z | sed s/$/-42/; exit 3" }]);
     assert(wasSent(turn, "RESULT-42"), "The command did not run.");
     assert(JSON.stringify(turn.events).includes("RESULT-42"), "The model has the output, but the session does not.");
+  },
+
+  async "shows the first output of a long command"(session) {
+    const turn = await session.run([{ run: "echo first-$((6*7)); sleep 1; echo second-$((6*7))" }]);
+    assert(wasSent(turn, "second-42"), "The command did not run.");
+    const shown = JSON.stringify(turn.events);
+    assert(shown.includes("second-42"), "The session has no output.");
+    assert(shown.includes("first-42"), "The session has only the later output.");
+  },
+
+  async "shows the first matches of a long search"(session) {
+    await writeFile(session.path("fast.txt"), "first-42\n");
+    // Codex recognizes a search only as a single command, so a named pipe delays it.
+    execFileSync("mkfifo", [session.path("slow.txt")]);
+    const writer = spawn("sh", ["-c", "{ sleep 1; echo second-42; } >slow.txt"], { cwd: session.workspace, stdio: "ignore" });
+    const { events } = await session.run([{ run: "grep --line-buffered 42 fast.txt slow.txt" }]).finally(() => writer.kill());
+    assert(/first-42.*second-42/.test(JSON.stringify(events)), "The session does not have all matches.");
   },
 
   async "counts the tokens of every request"(session) {

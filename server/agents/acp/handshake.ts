@@ -66,7 +66,8 @@ export async function openSession(
   knownAgent: () => KnownAgent | undefined,
 ): Promise<OpenSession> {
   try {
-    const initialized = await initialize(agent, { ...CAPABILITIES, ...(knownAgent()?.subagentCapabilities ?? SUBAGENTS) });
+    const { subagentCapabilities = SUBAGENTS, outputCapabilities } = knownAgent() ?? {};
+    const initialized = await initialize(agent, { ...CAPABILITIES, ...subagentCapabilities, ...outputCapabilities });
     authentication.offered = methodIds(initialized);
     const capabilities = isRecord(initialized.agentCapabilities) ? initialized.agentCapabilities : {};
     const promptCapabilities: PromptCapabilities = isRecord(capabilities.promptCapabilities) ? capabilities.promptCapabilities : {};
