@@ -55,6 +55,8 @@ export interface KnownAgent {
   readonly omitsSubagentTokens?: boolean;
   /** Whether guidance has to wait for the end of a tool call, because the agent would kill its command or stop reporting the output. */
   readonly holdsGuidance?: boolean;
+  /** Whether it removes a prompt and its tool calls from its conversation if the prompt is cancelled during a request to the model. */
+  readonly forgetsCancelledPrompt?: boolean;
   /** Part of the errors with which it reports that it has lost its session, and cannot continue until it is restarted. */
   readonly lostSessionMessage?: string;
   /** Part of a warning that it reopens a session with another model. It is not shown, because the gateway then applies the chosen one. */
@@ -169,6 +171,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     readsMissingFilesAsEmpty: true,
     readsErrorsAsTextUntil: "0.72.0",
     holdsGuidance: true,
+    forgetsCancelledPrompt: true,
   },
 ];
 

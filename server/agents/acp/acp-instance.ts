@@ -175,7 +175,12 @@ export class AcpInstance implements AgentInstance, RequestContext {
       known: () => this.known,
     });
     this.#commands = new TurnCommands(this.#terminals, agentId, () => this.known?.commandVariable);
-    this.#runner = new TurnRunner(this.#prompts, this.#commands, () => this.#restorer?.taken());
+    this.#runner = new TurnRunner(
+      this.#prompts,
+      this.#commands,
+      () => this.#restorer?.taken(),
+      () => this.known?.forgetsCancelledPrompt === true,
+    );
     this.#stderrRead = readStderr(group.stderr, (line) => {
       this.#log.warn("agent wrote to standard error", line);
       this.#lastOutput.push(line, performance.now());

@@ -113,6 +113,11 @@ export class EventMapper {
     return this.#toolCalls.withoutTerminal;
   }
 
+  /** The tool calls that have ended. */
+  get work(): ToolCalls["work"] {
+    return this.#toolCalls.work;
+  }
+
   /** See `ToolCalls.leaveCommandsRunning`. */
   leaveCommandsRunning(): void {
     this.#toolCalls.leaveCommandsRunning();

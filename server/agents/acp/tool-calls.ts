@@ -6,6 +6,7 @@ import { truncate } from "../../core/security/error-message.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentEvent, AgentPermission, TurnOutput } from "../runtime/agent-runtime.ts";
 import { textOfContent, toolContent } from "./content-blocks.ts";
+import { InterruptedWork } from "./interrupted-work.ts";
 import { type Fields, fieldsAt, objectsOf, textField } from "./json-fields.ts";
 import { exitOf, failureOfExit, type ReportedExit, type TerminalReport, terminalReportOf } from "./reported-terminal.ts";
 import type { PossibleOwner, TerminalOwners } from "./terminal-owners.ts";
@@ -89,6 +90,7 @@ export type UnfinishedCalls = Map<string, ToolLabel>;
  * Reports after the end are ignored.
  */
 export class ToolCalls {
+  readonly work = new InterruptedWork();
   readonly #root: string;
   readonly #emit: TurnOutput["emit"];
   readonly #now: () => number;
@@ -281,6 +283,8 @@ export class ToolCalls {
       this.#emit({ type: "terminal.complete", terminalId: terminal.terminalId, toolCallId, ...terminal.exit });
     this.#open.delete(toolCallId);
     this.#ended.add(toolCallId);
+    const said = textOfContent(content);
+    this.work.record(known.title ?? call.toolName, failure ?? said);
     if (failure !== null) {
       this.#emit({ type: "tool_error", toolCallId, message: failure });
       return;
@@ -288,7 +292,7 @@ export class ToolCalls {
     this.#emit({
       type: "tool_result",
       toolCallId,
-      output: output ?? (textOfContent(content) || null),
+      output: output ?? (said || null),
       ...(content.length === 0 ? {} : { content }),
       durationMs: Math.max(0, Math.round(this.#now() - call.startedAt)),
     });

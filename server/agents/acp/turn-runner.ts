@@ -15,19 +15,23 @@ export class TurnRunner {
   readonly #commands: TurnCommands;
   readonly #steering: Steering;
   readonly #onAnswer: () => void;
+  readonly #forgetsCancelledPrompt: () => boolean;
   /** The turn that can still send guidance. */
   #steerable: AcpTurn | null = null;
   /** Whether the agent works without a prompt. */
   #isOnItsOwn = false;
   /** Whether the agent sent nothing after its last response. */
   #endsWithResponse = false;
+  /** Whether the agent has cancelled its last prompt, instead of completing it. */
+  #wasInterrupted = false;
 
   /** @param onAnswer called when the agent has responded to a prompt that was not cancelled */
-  constructor(prompts: AgentPrompts, commands: TurnCommands, onAnswer: () => void) {
+  constructor(prompts: AgentPrompts, commands: TurnCommands, onAnswer: () => void, forgetsCancelledPrompt: () => boolean) {
     this.#prompts = prompts;
     this.#commands = commands;
     this.#steering = new Steering(prompts);
     this.#onAnswer = onAnswer;
+    this.#forgetsCancelledPrompt = forgetsCancelledPrompt;
   }
 
   /**
@@ -38,6 +42,7 @@ export class TurnRunner {
   async run(turn: AcpTurn, prompt: (() => Promise<ContentBlock[]>) | null): Promise<TurnOutcome> {
     this.#isOnItsOwn = prompt === null;
     this.#steerable = turn;
+    this.#wasInterrupted = false;
     await this.#commands.begin();
     try {
       const outcome = await this.#converse(turn, prompt);
@@ -60,10 +65,13 @@ export class TurnRunner {
   async #converse(turn: AcpTurn, prompt: (() => Promise<ContentBlock[]>) | null): Promise<TurnOutcome> {
     let blocks = prompt === null ? null : await prompt();
     let outcome: TurnOutcome = { kind: "complete", stopReason: "end_turn" };
+    const request = [...(blocks ?? [])];
     for (;;) {
       if (blocks !== null) {
         if (turn.isCancelled) return { kind: "cancelled" };
-        outcome = await this.#prompt(turn, blocks);
+        const guidance = turn.takeGuidance();
+        request.push(...guidance);
+        outcome = await this.#prompt(turn, [...blocks, ...guidance]);
         // The agent has abandoned its tool calls together with the cancelled prompt.
         if (turn.isGuided) turn.end("The tool call was cancelled because a user steered the turn.");
         await this.#steering.delivered;
@@ -73,7 +81,7 @@ export class TurnRunner {
       await this.#waitForSilence(turn, blocks !== null && !isWorking);
       await this.#steering.delivered;
       if (!turn.isGuided) return turn.isCancelled ? { kind: "cancelled" } : outcome;
-      blocks = [];
+      blocks = this.#wasInterrupted && this.#forgetsCancelledPrompt() ? turn.mapper.work.reminder(request) : [];
     }
   }
 
@@ -89,7 +97,8 @@ export class TurnRunner {
   }
 
   async #prompt(turn: AcpTurn, blocks: ContentBlock[]): Promise<TurnOutcome> {
-    const response = await this.#prompts.prompt(turn, [...blocks, ...turn.takeGuidance()]).finally(() => this.#steering.promptEnded());
+    const response = await this.#prompts.prompt(turn, blocks).finally(() => this.#steering.promptEnded());
+    this.#wasInterrupted = isRecord(response) && response["stopReason"] === "cancelled";
     if (response !== CANCELLED) this.#onAnswer();
     if (isRecord(response)) turn.mapper.promptUsage(response);
     if (turn.isCancelled || turn.isGuided) return { kind: "cancelled" };
