@@ -1,7 +1,7 @@
-import { validateHeaderName, validateHeaderValue } from "node:http";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { McpServerConfig, McpServer as McpServerView, McpTransport } from "../../../generated/gateway/types.ts";
+import { isHeader } from "../../core/util/is-header.ts";
 
 /* Pure functions on the configuration of an MCP server. */
 
@@ -54,7 +54,11 @@ export function problemsOfServer(config: McpServerConfig): McpProblem[] {
   return [
     ...problems,
     ...problemIf(!isHttpUrl(url ?? ""), "url", "must be an http or https URL without a user name or password"),
-    ...problemIf(!Object.entries(headers).every(isHeader), "headers", "must have valid names and values of HTTP headers"),
+    ...problemIf(
+      !Object.entries(headers).every((header) => isHeader(...header)),
+      "headers",
+      "must have valid names and values of HTTP headers",
+    ),
   ];
 }
 
@@ -65,16 +69,6 @@ function problemIf(isWrong: boolean, field: string, message: string): McpProblem
 function isHttpUrl(text: string): boolean {
   const url = URL.parse(text);
   return url !== null && /^https?:$/.test(url.protocol) && url.username === "" && url.password === "";
-}
-
-function isHeader([name, value]: [string, string]): boolean {
-  try {
-    validateHeaderName(name);
-    validateHeaderValue(name, value);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** Returns what clients may see of a valid configuration. Arguments and the path of a URL often contain tokens. */

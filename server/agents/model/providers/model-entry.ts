@@ -1,6 +1,6 @@
-import { validateHeaderName, validateHeaderValue } from "node:http";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { AgentModel, EnsembleAgent, ModelChoice } from "../../../../generated/gateway/types.ts";
+import { isHeader } from "../../../core/util/is-header.ts";
 import { pricingOf } from "../../../core/util/model-pricing.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
@@ -89,14 +89,4 @@ function headerProblems({ api, apiKey, headers = {}, secretHeaders = {} }: Ensem
       return [];
     }),
   );
-}
-
-function isHeader(name: string, value: string): boolean {
-  try {
-    validateHeaderName(name);
-    validateHeaderValue(name, value);
-    return true;
-  } catch {
-    return false;
-  }
 }
