@@ -15,6 +15,14 @@ const COMPLETE: Env = {
   FILES_DIR: "files",
   PEER_KEY: "k".repeat(32),
 };
+/** The variables of a provider are read only if it is selected. */
+const ASSISTANTS: Env[] = [
+  {},
+  { ASSISTANT_PROVIDER: "openai", OPENAI_API_KEY: "k" },
+  { ASSISTANT_PROVIDER: "gemini", GOOGLE_GENERATIVE_AI_API_KEY: "k" },
+  { ASSISTANT_PROVIDER: "azure", AZURE_OPENAI_API_KEY: "k", AZURE_OPENAI_ENDPOINT: "https://b.example" },
+  { ASSISTANT_PROVIDER: "openrouter", OPENROUTER_API_KEY: "k" },
+];
 
 test("exactly the defined variables are read", () => {
   const names = new Set<string>();
@@ -23,7 +31,7 @@ test("exactly the defined variables are read", () => {
     if (!name.startsWith("OTEL_") || name in VARIABLES) names.add(name);
     return env[name];
   };
-  readConfig(new Proxy(COMPLETE, { get }));
+  for (const assistant of ASSISTANTS) readConfig(new Proxy({ ...COMPLETE, ...assistant }, { get }));
   expect([...names].sort()).toEqual(Object.keys(VARIABLES).sort());
 });
 

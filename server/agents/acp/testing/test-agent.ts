@@ -509,10 +509,15 @@ if (has("--deaf")) {
     if (updates !== "") setImmediate(() => void raw(updates));
   };
   const app = agent({ name: "test-agent" })
-    .onRequest(methods.agent.initialize, async ({ params }) => {
-      clientCapabilities = params.clientCapabilities;
-      return initialized();
-    })
+    .onRequest(
+      methods.agent.initialize,
+      // The library's parser drops the capabilities of drafts.
+      (params) => params as { clientCapabilities?: unknown },
+      async ({ params }) => {
+        clientCapabilities = params.clientCapabilities;
+        return initialized();
+      },
+    )
     .onRequest(methods.agent.authenticate, async ({ params }) => {
       if (params.methodId !== "key") throw RequestError.invalidParams();
       isSignedIn = true;
