@@ -8,6 +8,8 @@ import { type SignInContext, signInRuntime } from "./runtime/sign-in-context.ts"
 
 /** Runtime and time limits of a session's agent, from the catalogue. */
 export interface DrivenAgent {
+  /** Absent if the agent is no longer in the catalogue. */
+  entry?: AgentConfig | undefined;
   runtime: AgentRuntime;
   /** Maximum start time in ms. Defaults to `agentStartTimeout`. */
   startMs?: number;
@@ -30,6 +32,7 @@ export interface SharedServices {
 export function drivenAgent(entry: AgentConfig | undefined, services: SharedServices): DrivenAgent {
   const runtime = entry === undefined ? missing : lazily(() => runtimeOf(entry, services));
   return {
+    entry,
     runtime,
     startMs: entry?.startMs ?? LIMITS.agentStartTimeout,
     silenceMs: entry?.silenceMs ?? LIMITS.agentSilence,

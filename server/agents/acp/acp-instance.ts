@@ -6,13 +6,12 @@ import { isRecord } from "../../core/util/is-record.ts";
 import { type KnownAgent, knownAgentOf } from "../known-agents.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import type { Environment } from "../process/process-environment.ts";
-import type { ProcessGroup } from "../process/process-group.ts";
-import { killStrays } from "../process/stray-processes.ts";
-import { Terminals } from "../process/terminals.ts";
-import { TurnCommands } from "../process/turn-commands.ts";
+import type { RunningProcess } from "../process/process-group.ts";
 import { type AgentContext, AgentError, type AgentInstance, type TurnInput, type TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnHost } from "../runtime/turn-host.ts";
 import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
+import { Terminals } from "../terminals/terminals.ts";
+import { TurnCommands } from "../terminals/turn-commands.ts";
 import { AcpTurn } from "./acp-turn.ts";
 import { agentErrorOf, describeExit, explain } from "./agent-failure.ts";
 import { AgentLog } from "./agent-log.ts";
@@ -63,11 +62,9 @@ export interface AcpInstanceOptions {
   readonly context: AgentContext;
   /** Absolute path of the workspace, with symbolic links resolved. */
   readonly root: string;
-  /** Identifies the agent's processes, see `markEnvironment`. */
-  readonly agentId: string;
   /** Environment of commands in terminals. */
   readonly environment: Environment;
-  readonly group: ProcessGroup;
+  readonly group: RunningProcess;
   /** MCP servers that the agent does not receive. Its first turn reports them. */
   readonly mcpFailures: readonly McpFailure[];
 }
@@ -84,9 +81,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly #secrets: ConfiguredSecrets;
   readonly #lastOutput: LastOutput;
   readonly #stderrRead: Promise<void>;
-  readonly #agentId: string;
-  readonly #group: ProcessGroup;
-  readonly #terminals = new Terminals();
+  readonly #group: RunningProcess;
+  readonly #terminals: Terminals;
   readonly #log: AgentLog;
   readonly #usage = new UsageMeter();
   readonly #unfinished: UnfinishedCalls = new Map();
@@ -116,10 +112,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
   /** Whether the gateway is shutting the agent down. Its exit is then no failure. */
   #isShuttingDown = false;
 
-  constructor({ entry, context, root, agentId, environment, group, mcpFailures }: AcpInstanceOptions) {
+  constructor({ entry, context, root, environment, group, mcpFailures }: AcpInstanceOptions) {
     this.root = root;
     this.#context = context;
-    this.#agentId = agentId;
+    this.#terminals = new Terminals(context.sandbox);
     this.#group = group;
     this.#mcpFailures = [...mcpFailures];
     this.terminals = new TerminalRequests(root, this.#terminals, environment);
@@ -174,7 +170,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       sessionId: () => this.sessionId ?? "",
       known: () => this.known,
     });
-    this.#commands = new TurnCommands(this.#terminals, agentId, () => this.known?.commandVariable);
+    this.#commands = new TurnCommands(this.#terminals, context.sandbox, () => this.known?.commandVariable);
     this.#runner = new TurnRunner(
       this.#prompts,
       this.#commands,
@@ -437,7 +433,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
     await Promise.race([this.#stderrRead, delay(this.#isShuttingDown ? 0 : STDERR_MS, null, { ref: false })]);
     this.#group.stdout.destroy();
     this.#group.stderr.destroy();
-    await Promise.all([this.#terminals.killAll(), killStrays(this.#agentId)]);
+    await this.#terminals.killAll();
+    await this.#context.sandbox.close();
     void this.#turn?.hosted.close();
     this.#turn?.end("The agent exited before the tool call was completed.");
     this.#log.flush();

@@ -1,4 +1,3 @@
-import { randomUUID } from "node:crypto";
 import { realpath } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
@@ -8,8 +7,8 @@ import { knownAgentNamed, knownAgentOf } from "../known-agents.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import { probeServers } from "../mcp/probe-servers.ts";
 import { serversOf } from "../mcp/session-servers.ts";
+import { NoSandbox } from "../process/no-sandbox.ts";
 import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
-import { markEnvironment } from "../process/stray-processes.ts";
 import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime } from "../runtime/agent-runtime.ts";
 import type { SignInContext } from "../runtime/sign-in-context.ts";
 import { AcpInstance } from "./acp-instance.ts";
@@ -84,9 +83,16 @@ export class AcpRuntime implements AgentRuntime {
   /** Shuts down the agent of a test, and deletes its session. May outlast the test and its workspace. */
   async #endCheck(instance: AcpInstance, context: AgentContext): Promise<void> {
     await instance.close();
+    // A private home is removed with the workspace.
+    if (context.provisions.home !== undefined || context.provisions.isolation !== undefined) return;
     const copies = { ...copiesOf(await readStoredSession(context.memory)), session: { id: context.sessionId, isDeleted: true } };
     if (copies.ids.length === 0 || instance.known?.checkEnv !== undefined) return;
-    await this.deleteCopies(copies, { ...context, workspace: tmpdir(), signal: AbortSignal.timeout(LIMITS.agentStartTimeout) });
+    await this.deleteCopies(copies, {
+      ...context,
+      sandbox: new NoSandbox(),
+      workspace: tmpdir(),
+      signal: AbortSignal.timeout(LIMITS.agentStartTimeout),
+    });
   }
 
   /** Returns the environment of the agent's program. */
@@ -106,12 +112,11 @@ export class AcpRuntime implements AgentRuntime {
     const given = context.provisions.environment;
     const withoutCredentials = Object.fromEntries(Object.entries(given).filter(([name]) => !credentials.includes(name)));
     const root = await realpath(context.workspace);
-    const agentId = randomUUID();
-    const environment = markEnvironment({ ...minimalEnvironment(process.env), ...withoutCredentials }, agentId);
-    const group = await startProgram(this.#entry, root, markEnvironment(this.#environment(context), agentId));
+    const environment = { ...minimalEnvironment(process.env), ...withoutCredentials };
+    const group = await startProgram(this.#entry, context.sandbox, root, this.#environment(context));
     // An agent whose sign-in has expired would send its first line to its provider as the code. It rejects an empty one by itself.
     if (knownAgentOf(this.#entry)?.signIn?.announcement !== undefined) group.stdin.write("\n");
-    const instance = new AcpInstance({ entry: this.#entry, context, root, agentId, environment, group, mcpFailures });
+    const instance = new AcpInstance({ entry: this.#entry, context, root, environment, group, mcpFailures });
     const abandon = () => void instance.kill();
     context.signal.addEventListener("abort", abandon);
     try {

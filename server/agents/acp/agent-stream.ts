@@ -3,8 +3,8 @@ import { type AnyMessage, methods, type Stream } from "@agentclientprotocol/sdk"
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
 import { Backpressure } from "../process/backpressure.ts";
-import { OutputThrottle } from "../process/output-throttle.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
+import { OutputThrottle } from "../terminals/output-throttle.ts";
 import type { AgentLog } from "./agent-log.ts";
 import { textOfError } from "./handle-request.ts";
 import { LineSplitter, LineTooLongError } from "./line-splitter.ts";

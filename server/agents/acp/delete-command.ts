@@ -16,12 +16,12 @@ export async function runDeleteCommand(
   entry: AcpAgent,
   { replaces, args, notFoundMessage }: DeleteCommand,
   sessionId: string,
-  { workspace, signal, environment }: Pick<AgentContext, "workspace" | "signal"> & { environment: Environment },
+  { sandbox, workspace, signal, environment }: Pick<AgentContext, "sandbox" | "workspace" | "signal"> & { environment: Environment },
 ): Promise<void> {
   const given = entry.args ?? [];
   const index = given.lastIndexOf(replaces);
   if (index < 0) return;
-  const group = await startProgram({ ...entry, args: [...given.slice(0, index), ...args, sessionId] }, workspace, environment);
+  const group = await startProgram({ ...entry, args: [...given.slice(0, index), ...args, sessionId] }, sandbox, workspace, environment);
   let isMissing = false;
   const read = readStderr(group.stderr, (line) => {
     isMissing ||= line.includes(notFoundMessage);

@@ -1,6 +1,6 @@
 import type { Readable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
-import { OutputThrottle } from "../process/output-throttle.ts";
+import { OutputThrottle } from "../terminals/output-throttle.ts";
 
 /** Maximum length of a line, in UTF-16 units. The rest is dropped. */
 export const LINE_UNITS = 4096;

@@ -1,7 +1,8 @@
 import { resolve } from "node:path";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import type { Environment } from "../process/process-environment.ts";
-import { ProcessGroup } from "../process/process-group.ts";
+import type { RunningProcess } from "../process/process-group.ts";
+import type { Sandbox } from "../process/sandbox.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { explain } from "./agent-failure.ts";
 
@@ -17,12 +18,18 @@ const REASONS: Readonly<Record<string, string>> = {
  *
  * @throws AgentError if it cannot be started
  */
-export async function startProgram({ command, args = [] }: AcpAgent, cwd: string, env: Environment): Promise<ProcessGroup> {
+export async function startProgram(
+  { command, args = [] }: AcpAgent,
+  sandbox: Sandbox,
+  cwd: string,
+  env: Environment,
+): Promise<RunningProcess> {
   // Resolve a relative path against the gateway's working directory, never against the workspace, which users can write to.
   const program = command.includes("/") ? resolve(command) : command;
   try {
-    return await ProcessGroup.start({ command: program, args, cwd, env, shell: false });
+    return await sandbox.start({ command: program, args, cwd, env, shell: false });
   } catch (error) {
+    if (error instanceof AgentError) throw error;
     const { code = "unknown error" } = error as NodeJS.ErrnoException;
     const advice = code === "ENOENT" && /\s/.test(command) ? " Set arguments in args, not in command." : "";
     const message = explain(command, `could not be started: ${REASONS[code] ?? "system error"} (${code}).${advice}`);

@@ -11,8 +11,8 @@ import {
 import { relativeToWorkspace, resolveInside } from "../../files/workspace/workspace-path.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { ExitStatus } from "../process/process-group.ts";
-import type { Terminal } from "../process/terminal.ts";
-import type { Terminals } from "../process/terminals.ts";
+import type { Terminal } from "../terminals/terminal.ts";
+import type { Terminals } from "../terminals/terminals.ts";
 import { type TerminalHandler, unknownTerminal } from "./terminal-handler.ts";
 
 /** Answers `terminal/*`: runs commands in the workspace, with a minimal environment. */

@@ -1,7 +1,7 @@
 import type { ContentBlock } from "@agentclientprotocol/sdk";
 import { isRecord } from "../../core/util/is-record.ts";
-import type { TurnCommands } from "../process/turn-commands.ts";
 import type { TurnOutcome } from "../runtime/turn-outcome.ts";
+import type { TurnCommands } from "../terminals/turn-commands.ts";
 import type { AcpTurn } from "./acp-turn.ts";
 import { type AgentPrompts, CANCELLED, outcomeOf } from "./agent-prompts.ts";
 import { type Delivery, Steering } from "./steering.ts";

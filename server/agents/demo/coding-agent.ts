@@ -2,10 +2,10 @@ import type { ToolContent } from "../../../generated/gateway/types.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { listFolder, readWorkspaceFile, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
-import { Terminals } from "../process/terminals.ts";
-import { terminalSink } from "../process/tool-terminals.ts";
 import type { AgentContext, AgentRuntime } from "../runtime/agent-runtime.ts";
 import type { AgentSettings } from "../runtime/agent-settings.ts";
+import { Terminals } from "../terminals/terminals.ts";
+import { terminalSink } from "../terminals/tool-terminals.ts";
 import { COMMANDS, type DemoOptions, demoOptions, SETTINGS } from "./coding-agent-settings.ts";
 import { scripted } from "./demo-instance.ts";
 import { DemoTools } from "./demo-tools.ts";
@@ -41,13 +41,15 @@ export const codingAgent: AgentRuntime = scripted({
 class CodingTurn {
   readonly #turn: ScriptedTurn;
   readonly #workspace: string;
+  readonly #sandbox: AgentContext["sandbox"];
   readonly #tools: DemoTools;
   readonly #options: DemoOptions;
 
-  constructor(turn: ScriptedTurn, { workspace }: AgentContext, settings: AgentSettings) {
+  constructor(turn: ScriptedTurn, { workspace, sandbox }: AgentContext, settings: AgentSettings) {
     this.#turn = turn;
     this.#options = demoOptions(turn.input.text, settings, NAME_LENGTH);
     this.#workspace = workspace;
+    this.#sandbox = sandbox;
     this.#tools = new DemoTools(turn);
   }
 
@@ -132,7 +134,7 @@ class CodingTurn {
 
   async #execute(toolCallId: string): Promise<{ output: string; content: ToolContent[] }> {
     const turn = this.#turn;
-    const terminals = new Terminals();
+    const terminals = new Terminals(this.#sandbox);
     terminals.output = terminalSink(turn.output, toolCallId);
     try {
       const terminalId = await terminals.create({
@@ -147,6 +149,7 @@ class CodingTurn {
       return { output: terminal?.output().text ?? "", content: [{ type: "terminal", terminalId }] };
     } finally {
       await terminals.killAll();
+      await this.#sandbox.close();
     }
   }
 

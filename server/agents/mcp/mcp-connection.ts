@@ -10,6 +10,7 @@ import {
 import { startTimeout, untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { restrictedStreamingFetch } from "../../core/security/restricted-fetch.ts";
 import type { Environment } from "../process/process-environment.ts";
+import type { Sandbox } from "../process/sandbox.ts";
 import { ProcessTransport } from "./process-transport.ts";
 
 /** Maximum time in ms until a server is ready. `npx` may have to download it first. */
@@ -20,6 +21,7 @@ const CALL_MS = 10 * 60_000;
 const CLOSE_MS = 3_000;
 
 export interface McpServerPlace {
+  readonly sandbox: Sandbox;
   /** Absolute path of the workspace, in which servers run. */
   readonly root: string;
   /** Variables of servers that run as programs. */
@@ -91,10 +93,10 @@ export class McpConnection {
   }
 }
 
-function transportTo(server: McpServer, { root, environment, networks }: McpServerPlace): Transport {
+function transportTo(server: McpServer, { sandbox, root, environment, networks }: McpServerPlace): Transport {
   if (!("type" in server)) {
     const { command, args, env } = server;
-    return new ProcessTransport({ command, args, cwd: root, env: { ...environment, ...valuesOf(env) }, shell: false });
+    return new ProcessTransport(sandbox, { command, args, cwd: root, env: { ...environment, ...valuesOf(env) }, shell: false });
   }
   // The transports follow redirects within the origin only, each by another call of `fetch`.
   const options = { requestInit: { headers: valuesOf(server.headers) }, fetch: restrictedStreamingFetch(networks) };

@@ -16,14 +16,14 @@ export interface ProbedServers {
  * @param timeoutMs maximum time for a server
  */
 export async function probeServers(
-  { provisions, workspace, signal }: Pick<AgentContext, "provisions" | "workspace" | "signal">,
+  { provisions, sandbox, workspace, signal }: Pick<AgentContext, "provisions" | "sandbox" | "workspace" | "signal">,
   timeoutMs: number,
 ): Promise<ProbedServers> {
   const { mcpServers = [], networks = [] } = provisions;
   if (mcpServers.length === 0) return { working: [], failures: [] };
   // Loaded on demand, because most sessions have no servers.
   const { McpConnection } = await import("./mcp-connection.ts");
-  const place = { root: workspace, environment: { ...minimalEnvironment(process.env), ...provisions.environment }, networks };
+  const place = { sandbox, root: workspace, environment: { ...minimalEnvironment(process.env), ...provisions.environment }, networks };
   const failures = await Promise.all(
     mcpServers.map((server) =>
       McpConnection.open(server, place, signal, timeoutMs).then(

@@ -1,8 +1,7 @@
 import { type JSONRPCMessage, ReadBuffer, serializeMessage, type Transport } from "@modelcontextprotocol/client";
 import { OutputTail } from "../process/output-tail.ts";
-import { ProcessGroup } from "../process/process-group.ts";
-
-type Command = Parameters<typeof ProcessGroup.start>[0];
+import type { Command, RunningProcess } from "../process/process-group.ts";
+import type { Sandbox } from "../process/sandbox.ts";
 
 /** Time in ms in which a server has to exit after its input was closed. */
 const EXIT_MS = 2_000;
@@ -14,14 +13,16 @@ export class ProcessTransport implements Transport {
   onclose?: () => void;
   onerror?: (error: Error) => void;
   onmessage?: NonNullable<Transport["onmessage"]>;
+  readonly #sandbox: Sandbox;
   readonly #command: Command;
   readonly #received = new ReadBuffer();
   readonly #stderr = new OutputTail(STDERR_BYTES);
-  #group: ProcessGroup | undefined;
+  #group: RunningProcess | undefined;
   #isClosing = false;
   #hasExited = false;
 
-  constructor(command: Command) {
+  constructor(sandbox: Sandbox, command: Command) {
+    this.#sandbox = sandbox;
     this.#command = command;
   }
 
@@ -37,7 +38,7 @@ export class ProcessTransport implements Transport {
 
   /** @throws NodeJS.ErrnoException if the program cannot be started */
   async start(): Promise<void> {
-    const group = await ProcessGroup.start(this.#command);
+    const group = await this.#sandbox.start(this.#command);
     this.#group = group;
     group.stdout.on("data", (chunk: Buffer) => this.#receive(chunk));
     group.stderr.setEncoding("utf8").on("data", (text: string) => this.#stderr.push(text));

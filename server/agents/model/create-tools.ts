@@ -1,9 +1,7 @@
-import { randomUUID } from "node:crypto";
 import type { EnsembleAgent } from "../../../generated/gateway/types.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import { serversOf } from "../mcp/session-servers.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
-import { killStrays, markEnvironment } from "../process/stray-processes.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import type { AgentState } from "./agent-state.ts";
 import { McpTools } from "./mcp/mcp-tools.ts";
@@ -39,21 +37,20 @@ export interface CreatedTools {
 /** Creates the tools of a model agent, and its modes. */
 export function createTools({ context, root, groups, contextTokens, state }: CreateToolsOptions): CreatedTools {
   const modes = new AgentModes();
-  const { host, warn, provisions, keepFile } = context;
+  const { host, sandbox, warn, provisions, keepFile } = context;
   const servers = serversOf(context);
   const mcpFailures: McpFailure[] = [];
   const sources: ToolSource[] = [];
   if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host))));
-  const agentId = randomUUID();
-  const environment = markEnvironment({ ...minimalEnvironment(process.env), ...provisions.environment }, agentId);
-  if (groups.includes("run")) sources.push(fixed([commandTool({ root, host, environment, warn })]));
+  const environment = { ...minimalEnvironment(process.env), ...provisions.environment };
+  if (groups.includes("run")) sources.push(fixed([commandTool({ sandbox, root, host, environment, warn })]));
   if (groups.includes("mcp") && servers.length > 0) {
     const { networks = [] } = provisions;
     const onFailure = (failure: McpFailure) => void mcpFailures.push(failure);
-    sources.push(new McpTools({ servers, root, environment, networks, keepFile, warn, onFailure }));
+    sources.push(new McpTools({ servers, sandbox, root, environment, networks, keepFile, warn, onFailure }));
   }
   // Processes can leave the group in which they were started.
-  sources.push({ tools: async () => [], close: () => killStrays(agentId) });
+  sources.push({ tools: async () => [], close: () => sandbox.close() });
   return { tools: new AgentTools({ sources, permissions: new Permissions(state, modes), contextTokens, warn }), modes, mcpFailures };
 }
 

@@ -25,11 +25,25 @@ export interface Command {
 }
 
 /** A program in its own process group. When the program exits or is killed, all remaining processes of the group are killed. */
-export class ProcessGroup {
+export interface RunningProcess {
+  /** Process ID in the program's sandbox, which is also the ID of the group. */
+  readonly pid: number;
   readonly stdin: Writable;
   readonly stdout: Readable;
   readonly stderr: Readable;
   /** Resolves when the program and its group have exited. Output may remain to be read. */
+  readonly ended: Promise<ExitStatus>;
+  /** Sends SIGTERM to the group, and SIGKILL if it is still running after `graceMs`. Resolves when it has exited. */
+  end(graceMs: number): Promise<void>;
+  /** Kills the group. Resolves when it has exited. */
+  kill(): Promise<void>;
+}
+
+/** A child process of this one. Programs of sessions start through their `Sandbox` instead. */
+export class ProcessGroup implements RunningProcess {
+  readonly stdin: Writable;
+  readonly stdout: Readable;
+  readonly stderr: Readable;
   readonly ended: Promise<ExitStatus>;
   readonly #pid: number;
   #live = true;
@@ -80,7 +94,6 @@ export class ProcessGroup {
     return this.#pid;
   }
 
-  /** Sends SIGTERM to the group, and SIGKILL if it is still running after `graceMs`. Resolves when it has exited. */
   async end(graceMs: number): Promise<void> {
     if (this.#live) signalGroup(this.#pid, "SIGTERM");
     const waited = new AbortController();
@@ -93,7 +106,6 @@ export class ProcessGroup {
     await timeout;
   }
 
-  /** Kills the group. Resolves when it has exited. */
   async kill(): Promise<void> {
     if (this.#live) signalGroup(this.#pid, "SIGKILL");
     await this.ended;

@@ -22,6 +22,12 @@ export async function parentOf(id: number): Promise<number | null> {
   return parent === undefined ? null : Number(parent);
 }
 
+/** Returns the IDs of the parent of a process, the parent's parent and so on. */
+export async function ancestorsOf(id: number): Promise<number[]> {
+  const parent = await parentOf(id);
+  return parent === null || parent === 0 ? [] : [parent, ...(await ancestorsOf(parent))];
+}
+
 /** Returns the fields of `/proc/{id}/stat` after the name, which may contain any character: state, parent, group, session and so on. */
 export function statFields(stat: string): string[] {
   return stat.slice(stat.lastIndexOf(")") + 2).split(" ");

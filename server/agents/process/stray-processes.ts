@@ -21,7 +21,7 @@ export function markEnvironment(environment: Environment, agentId: string): Envi
  * the agent's process group, for example with `setsid`. Does nothing on systems without `/proc`.
  */
 export async function killStrays(agentId: string): Promise<void> {
-  await killFound(() => findMarked(agentId), "SIGKILL");
+  await killFound(() => findMarked(agentId), signalProcesses, "SIGKILL");
 }
 
 /**
@@ -29,11 +29,15 @@ export async function killStrays(agentId: string): Promise<void> {
  *
  * @param firstSignal signal of the first round; the later ones send SIGKILL
  */
-export async function killFound(find: () => Promise<number[]>, firstSignal: NodeJS.Signals): Promise<boolean> {
+export async function killFound(
+  find: () => Promise<number[]>,
+  send: typeof signalProcesses,
+  firstSignal: NodeJS.Signals,
+): Promise<boolean> {
   for (let round = 0; round < ROUNDS; round++) {
     const found = await find();
     if (found.length === 0) return round > 0;
-    await Promise.all(found.map((id) => kill(id, round === 0 ? firstSignal : "SIGKILL")));
+    await send(found, round === 0 ? firstSignal : "SIGKILL");
   }
   return true;
 }
@@ -55,6 +59,11 @@ export async function findMarked(agentId: string, variable = MARKER): Promise<nu
     }),
   );
   return found.filter((id) => id !== null);
+}
+
+/** Sends a signal to processes. Resolves when they have exited, or after a short time. */
+export async function signalProcesses(ids: readonly number[], signal: NodeJS.Signals): Promise<void> {
+  await Promise.all(ids.map((id) => kill(id, signal)));
 }
 
 async function kill(id: number, signal: NodeJS.Signals): Promise<void> {

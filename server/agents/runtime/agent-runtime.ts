@@ -20,6 +20,8 @@ import type {
   TurnStopped,
 } from "../../../generated/gateway/types.ts";
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
+import type { Isolation, PrivateHome } from "../process/isolation.ts";
+import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentSettings } from "./agent-settings.ts";
 import type { SignInContext } from "./sign-in-context.ts";
 import type { TurnHost } from "./turn-host.ts";
@@ -129,6 +131,10 @@ export interface AgentProvisions {
   readonly networks?: readonly string[] | undefined;
   /** MCP servers of the catalogue entry, the tenant and the session. They may contain secrets. None by default. */
   readonly mcpServers?: readonly McpServer[] | undefined;
+  /** Rules of the session's sandbox. Absent if its programs run without one. */
+  readonly isolation?: Isolation | undefined;
+  /** Absent if the session's programs use the gateway's home folder. */
+  readonly home?: PrivateHome | undefined;
 }
 
 export const NO_PROVISIONS: AgentProvisions = { environment: {}, apiKey: null, secrets: [], instructions: "" };
@@ -149,6 +155,8 @@ export interface AgentContext {
   readonly titleChanged?: (title: string) => void;
   /** Called when the agent becomes active without a turn. The gateway then starts one with `listen` or `prompt`. */
   readonly activityStarted: () => void;
+  /** Starts every program of the agent. The agent closes it before it reports its exit. */
+  readonly sandbox: Sandbox;
   /** The agent's working directory. It exists. */
   readonly workspace: string;
   /** Storage that survives restarts of the agent. */

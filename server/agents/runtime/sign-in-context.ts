@@ -1,4 +1,5 @@
 import type { AgentSignIn } from "../../../generated/gateway/types.ts";
+import type { Sandbox } from "../process/sandbox.ts";
 import { AgentError, type AgentRuntime } from "./agent-runtime.ts";
 
 /** The fields of a sign-in that have changed. */
@@ -8,6 +9,7 @@ export type SignInProgress = Partial<Pick<AgentSignIn, "methods" | "methodId" | 
 export interface SignInContext {
   /** The requested method; undefined for the default. */
   readonly methodId: string | undefined;
+  readonly sandbox: Sandbox;
   /** An empty working directory. */
   readonly workspace: string;
   /** Aborted if the sign-in is cancelled or times out. */

@@ -2,9 +2,10 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { onTestFinished } from "vitest";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { Terminal } from "../process/terminal.ts";
+import { NoSandbox } from "../process/no-sandbox.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import type { HostCommand, HostExit, HostTerminals, TurnHost } from "../runtime/turn-host.ts";
+import { Terminal } from "../terminals/terminal.ts";
 
 /** A client that provides files and terminals in its own folder. */
 export interface TestHost extends TurnHost {
@@ -47,7 +48,10 @@ export async function testHost(intercept: Interception = () => undefined): Promi
         shell: args.length === 0,
       };
       const terminalId = `term-${terminals.size + 1}`;
-      terminals.set(terminalId, await Terminal.start({ command: run, outputByteLimit, onOutput: async () => undefined }));
+      terminals.set(
+        terminalId,
+        await Terminal.start({ sandbox: new NoSandbox(), command: run, outputByteLimit, onOutput: async () => undefined }),
+      );
       return terminalId;
     },
     async output(terminalId) {

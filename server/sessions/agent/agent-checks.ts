@@ -5,8 +5,10 @@ import type { AgentCheck } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { checkServers } from "../../agents/mcp/probe-servers.ts";
+import type { Sandbox } from "../../agents/process/sandbox.ts";
 import { type AgentContext, AgentError, NO_TRANSCRIPTS } from "../../agents/runtime/agent-runtime.ts";
 import { checkRuntime } from "../../agents/runtime/check-runtime.ts";
+import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import type { Layout } from "../../core/storage/layout.ts";
@@ -61,6 +63,7 @@ export class AgentChecks {
     const signal = AbortSignal.timeout(timeoutMs);
     const session = newRecord(randomUUID(), { agentType, name: "", projectId: null, metadata: {}, cwd: null, createdBy: userId }, now());
     const workspace = layout.workspace(session.id);
+    let sandbox: Sandbox | undefined;
     let secrets = new SecretValues([]);
     let reported: Pick<AgentCheck, "account"> = {};
     const settingsChanged: AgentContext["settingsChanged"] = ({ account }) => {
@@ -70,13 +73,15 @@ export class AgentChecks {
       await mkdir(workspace, { recursive: true });
       const provided = await provisions.collect({ tenantId, session, workspace, signal, filesPlaced: async () => undefined });
       secrets = new SecretValues(provided.secrets);
-      const { runtime } = catalogue.driven(agentType);
-      const context = contextOf({ sessionId: session.id, provisions: provided, workspace, signal, settingsChanged });
+      const { runtime, entry } = catalogue.driven(agentType);
+      sandbox = createSandbox({ entry, provisions: provided, workspace, report: ignore, warn: ignore });
+      const context = contextOf({ sessionId: session.id, provisions: provided, sandbox, workspace, signal, settingsChanged });
       await untilAborted(test(runtime, context), signal, () => notReady(timeoutMs));
       return { ready: true, ...reported, ...duration() };
     } catch (error) {
       return { ready: false, ...secrets.removeFrom(failureOf(error, "AGENT_UNAVAILABLE")), ...reported, ...duration() };
     } finally {
+      await sandbox?.close();
       // Provisions can have written to the folder of the session, too.
       await removeTree(layout.session(session.id));
     }
@@ -88,11 +93,10 @@ async function checkWithServers(...[runtime, context]: Parameters<typeof checkRu
   await checkRuntime(runtime, context);
 }
 
-type GivenContext = Pick<AgentContext, "sessionId" | "provisions" | "workspace" | "signal" | "settingsChanged">;
+type GivenContext = Pick<AgentContext, "sessionId" | "provisions" | "sandbox" | "workspace" | "signal" | "settingsChanged">;
 
 /** Returns the context of an agent that nobody uses. */
 function contextOf(given: GivenContext): AgentContext {
-  const ignore = () => undefined;
   return {
     ...given,
     mcpServers: [],
@@ -107,6 +111,8 @@ function contextOf(given: GivenContext): AgentContext {
     warn: ignore,
   };
 }
+
+function ignore(): void {}
 
 function notReady(ms: number): AgentError {
   return new AgentError(

@@ -7,6 +7,7 @@ import type { DrivenAgent } from "../../agents/driven-agent.ts";
 import { type AgentContext, AgentError, type AgentInstance, type TurnInput } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
+import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import type { AcceptedTurn, StoredAttachment } from "../../core/storage/accepted-turn.ts";
@@ -19,6 +20,7 @@ import type { WantedSetting } from "./chosen-settings.ts";
 import { DrivenTurn, type OutputLog } from "./driven-turn.ts";
 import { IdleWatch } from "./idle-watch.ts";
 import { redactedContext } from "./redacted-context.ts";
+import { SandboxReports } from "./sandbox-reports.ts";
 import { awaitChange, SettingsRestorer } from "./settings-restorer.ts";
 import { SilenceWatch } from "./silence-watch.ts";
 
@@ -30,7 +32,7 @@ const START_GRACE_MS = 3_000;
 /** The part of `AgentContext` that does not depend on the current turn or client. */
 export type AgentEnvironment = Omit<
   AgentContext,
-  "mcpServers" | "host" | "starting" | "settingsChanged" | "commandsChanged" | "titleChanged" | "activityStarted"
+  "sandbox" | "mcpServers" | "host" | "starting" | "settingsChanged" | "commandsChanged" | "titleChanged" | "activityStarted"
 > & {
   /** Settings to apply before the first turn. None by default. */
   readonly chosenSettings?: readonly WantedSetting[] | undefined;
@@ -63,6 +65,7 @@ export interface AgentDriverOptions {
  */
 export class AgentDriver {
   readonly #options: AgentDriverOptions;
+  readonly #sandboxReports = new SandboxReports(() => this.#turn);
   #instance: AgentInstance | undefined;
   #starting: AbortController | undefined;
   /** Receives the settings and commands of the current agent. An agent that is shutting down has none, so its reports are ignored. */
@@ -157,6 +160,7 @@ export class AgentDriver {
     this.#turn = turn;
     this.#captureStop = new AbortController();
     this.#silence = silence;
+    this.#sandboxReports.flush();
     const blocked = this.#restorer?.failure ?? null;
     // An agent that works by itself without its settings is shut down.
     if (blocked !== null && isUnprompted) return this.#fail(turn, blocked);
@@ -290,20 +294,26 @@ export class AgentDriver {
     this.#restorer = restorer;
     const settingsChanged: AgentContext["settingsChanged"] = (settings) => restorer.settingsChanged(settings);
     const secrets = this.#secrets;
-    return restorer.start(
-      () => agent.runtime.start(redactedContext({ ...context, settingsChanged }, secrets)),
-      signal,
-      (message, error) => warn(message, secrets.removeFrom(failureOf(error, "AGENT_FAILED"))),
-    );
+    try {
+      return await restorer.start(
+        () => agent.runtime.start(redactedContext({ ...context, settingsChanged }, secrets)),
+        signal,
+        (message, error) => warn(message, secrets.removeFrom(failureOf(error, "AGENT_FAILED"))),
+      );
+    } catch (error) {
+      await context.sandbox.close();
+      throw error;
+    }
   }
 
   #createContext(environment: AgentEnvironment): AgentContext {
-    const { state, log, report, mcpServers, hostOf } = this.#options;
+    const { agent, state, log, report, mcpServers, hostOf } = this.#options;
     const profile = new AgentProfile({ state, log, report, turn: () => this.#turn, now: () => performance.now() });
     this.#profile = profile;
     const isCurrent = () => this.#profile === profile;
     return {
       ...environment,
+      sandbox: createSandbox({ ...environment, entry: agent.entry, report: (event) => this.#sandboxReports.report(event) }),
       mcpServers: mcpServers(),
       host: () => (isCurrent() && this.#turn !== undefined ? hostOf(this.#turn.turnId) : null),
       starting: (elapsedMs, output) => {

@@ -1,4 +1,5 @@
 import { type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { SessionRecord } from "../session-record.ts";
 
 /** The session whose agent starts. */
@@ -19,9 +20,10 @@ export interface StartingSession {
 /**
  * Prepares the workspace for an agent that starts, and returns what the agent receives.
  *
+ * @param earlier result of the sources before this one
  * @throws AgentError if the agent cannot start without it
  */
-export type ProvisionSource = (starting: StartingSession) => Promise<Partial<AgentProvisions>>;
+export type ProvisionSource = (starting: StartingSession, earlier: AgentProvisions) => Promise<Partial<AgentProvisions>>;
 
 /** Collects what the parts of the product give to an agent when it starts. */
 export class Provisions {
@@ -34,19 +36,20 @@ export class Provisions {
 
   /** @throws AgentError */
   async collect(starting: StartingSession): Promise<AgentProvisions> {
-    const given: Partial<AgentProvisions>[] = [];
-    for (const source of this.#sources) given.push(await source(starting));
-    return given.reduce<AgentProvisions>(
-      (all, { environment = {}, apiKey = null, headerCredentials, secrets = [], instructions = "", networks, mcpServers }) => ({
-        environment: { ...all.environment, ...environment },
-        apiKey: apiKey ?? all.apiKey,
-        headerCredentials: headerCredentials ?? all.headerCredentials,
-        secrets: [...all.secrets, ...secrets],
-        instructions: [all.instructions, instructions].filter((text) => text !== "").join("\n\n"),
-        networks: networks ?? all.networks,
-        mcpServers: mcpServers ?? all.mcpServers,
-      }),
-      NO_PROVISIONS,
-    );
+    let all = NO_PROVISIONS;
+    for (const source of this.#sources) all = merged(all, await source(starting, all));
+    return all;
   }
+}
+
+function merged(all: AgentProvisions, given: Partial<AgentProvisions>): AgentProvisions {
+  const { environment = {}, apiKey = null, secrets = [], instructions = "", ...others } = given;
+  return {
+    ...all,
+    ...omitUndefined(others),
+    environment: { ...all.environment, ...environment },
+    apiKey: apiKey ?? all.apiKey,
+    secrets: [...all.secrets, ...secrets],
+    instructions: [all.instructions, instructions].filter((text) => text !== "").join("\n\n"),
+  };
 }

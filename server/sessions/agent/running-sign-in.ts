@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import type { AgentSignIn, AgentSignInRequest } from "../../../generated/gateway/types.ts";
+import { NoSandbox } from "../../agents/process/no-sandbox.ts";
 import type { AgentRuntime } from "../../agents/runtime/agent-runtime.ts";
 import { type SignInProgress, signInRuntime } from "../../agents/runtime/sign-in-context.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -55,6 +56,7 @@ export class RunningSignIn {
       await mkdir(workspace, { recursive: true });
       await signInRuntime(runtime, {
         methodId,
+        sandbox: new NoSandbox(),
         workspace,
         signal: this.#abort.signal,
         report: (progress) => this.#report(progress),

@@ -1,12 +1,10 @@
-import { randomUUID } from "node:crypto";
 import type { Readable } from "node:stream";
 import type { AnyMessage, Stream } from "@agentclientprotocol/sdk";
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
 import { minimalEnvironment } from "../../process/process-environment.ts";
-import type { ExitStatus, ProcessGroup } from "../../process/process-group.ts";
-import { killStrays, markEnvironment } from "../../process/stray-processes.ts";
+import type { ExitStatus, RunningProcess } from "../../process/process-group.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import type { SignInContext } from "../../runtime/sign-in-context.ts";
 import { describeExit, explain } from "../agent-failure.ts";
@@ -32,8 +30,7 @@ export class SignInProgram {
   readonly exited: Promise<ExitStatus>;
   readonly #entry: AcpAgent;
   readonly #context: SignInContext;
-  readonly #group: ProcessGroup;
-  readonly #agentId: string;
+  readonly #group: RunningProcess;
   readonly #secrets: ConfiguredSecrets;
   readonly #codes: string[] = [];
   readonly #lastOutput = new LastOutput((text) => this.#clean(text));
@@ -41,11 +38,10 @@ export class SignInProgram {
   #showsText = false;
   #incoming: ReadableStreamDefaultController<AnyMessage> | undefined;
 
-  private constructor(entry: AcpAgent, context: SignInContext, group: ProcessGroup, agentId: string) {
+  private constructor(entry: AcpAgent, context: SignInContext, group: RunningProcess) {
     this.#entry = entry;
     this.#context = context;
     this.#group = group;
-    this.#agentId = agentId;
     this.#secrets = new ConfiguredSecrets(entry, process.env);
     const start = (controller: ReadableStreamDefaultController<AnyMessage>) => {
       this.#incoming = controller;
@@ -73,9 +69,8 @@ export class SignInProgram {
    * @throws AgentError if the program cannot be started
    */
   static async start(entry: AcpAgent, env: Readonly<Record<string, string>>, context: SignInContext): Promise<SignInProgram> {
-    const agentId = randomUUID();
-    const environment = markEnvironment({ ...minimalEnvironment(process.env, entry.passEnv), ...entry.env, ...env }, agentId);
-    return new SignInProgram(entry, context, await startProgram(entry, context.workspace, environment), agentId);
+    const environment = { ...minimalEnvironment(process.env, entry.passEnv), ...entry.env, ...env };
+    return new SignInProgram(entry, context, await startProgram(entry, context.sandbox, context.workspace, environment));
   }
 
   /** Starts or stops reporting the link and the instructions that the program prints. */
@@ -92,7 +87,7 @@ export class SignInProgram {
   async end(): Promise<void> {
     this.#showsText = false;
     await this.#group.end(EXIT_MS);
-    await killStrays(this.#agentId);
+    await this.#context.sandbox.close();
     this.#group.stdout.destroy();
     this.#group.stderr.destroy();
   }

@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { NoSandbox } from "../../process/no-sandbox.ts";
 import { type AgentContext, type AgentInstance, NO_PROVISIONS, NO_TRANSCRIPTS } from "../../runtime/agent-runtime.ts";
 import { AcpRuntime } from "../acp-runtime.ts";
 
@@ -40,6 +41,7 @@ export async function testContext(fields: Partial<AgentContext> = {}): Promise<{
   const context: AgentContext = {
     sessionId: "00000000-0000-4000-8000-000000000000",
     provisions: NO_PROVISIONS,
+    sandbox: new NoSandbox(),
     workspace,
     memory: {
       read: async () => remembered,

@@ -4,9 +4,9 @@ import { HostedTerminals } from "../../acp/hosted-terminals.ts";
 import type { TerminalHandler } from "../../acp/terminal-handler.ts";
 import { TerminalRequests } from "../../acp/terminal-requests.ts";
 import type { Environment } from "../../process/process-environment.ts";
-import { Terminals } from "../../process/terminals.ts";
-import { terminalSink } from "../../process/tool-terminals.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
+import { Terminals } from "../../terminals/terminals.ts";
+import { terminalSink } from "../../terminals/tool-terminals.ts";
 import { type CommandEnd, describeOutput } from "./command-output.ts";
 import { type Tool, type ToolAction, ToolFailure, type ToolOutcome, type ToolRun } from "./tool.ts";
 import { describeTool, parseInput } from "./tool-input.ts";
@@ -26,6 +26,7 @@ const CommandInput = z.object({
 });
 
 export interface CommandToolOptions {
+  readonly sandbox: AgentContext["sandbox"];
   /** Absolute path of the workspace. */
   readonly root: string;
   readonly host: AgentContext["host"];
@@ -103,7 +104,7 @@ interface OpenTerminals {
 }
 
 /** Opens the terminals of a call: those of the editor that started the turn, or those of the gateway. */
-function openTerminals({ root, host, environment, warn }: CommandToolOptions, { output, toolCallId }: ToolRun): OpenTerminals {
+function openTerminals({ sandbox, root, host, environment, warn }: CommandToolOptions, { output, toolCallId }: ToolRun): OpenTerminals {
   const sink = terminalSink(output, toolCallId);
   const hosting = host()?.terminals ?? null;
   if (hosting !== null) {
@@ -114,7 +115,7 @@ function openTerminals({ root, host, environment, warn }: CommandToolOptions, { 
       close: () => Promise.race([hosted.close(), delay(RELEASE_MS, undefined, { ref: false })]),
     };
   }
-  const own = new Terminals();
+  const own = new Terminals(sandbox);
   own.output = sink;
   const requests = new TerminalRequests(root, own, environment);
   return { terminals: requests, create: (request) => requests.create({ ...request, sessionId: "" }), close: () => own.killAll() };

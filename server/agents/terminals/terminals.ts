@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
+import type { Command, ExitStatus } from "../process/process-group.ts";
+import type { Sandbox } from "../process/sandbox.ts";
 import type { TurnOutput } from "../runtime/agent-runtime.ts";
-import type { Command, ExitStatus } from "./process-group.ts";
 import { type OutputStream, Terminal } from "./terminal.ts";
 
 /** Maximum number of open terminals per agent. */
@@ -25,6 +26,7 @@ export class TooManyTerminalsError extends Error {
  * its exit status is reported at the start of the next turn.
  */
 export class Terminals {
+  readonly #sandbox: Pick<Sandbox, "start">;
   readonly #open = new Map<string, Terminal>();
   /** All running terminals, including released ones. */
   readonly #running = new Set<Terminal>();
@@ -34,6 +36,10 @@ export class Terminals {
   /** Terminals whose output was reported, but whose exit status was not. */
   readonly #shown = new Set<string>();
   #unreported: { terminalId: string; exitStatus: ExitStatus }[] = [];
+
+  constructor(sandbox: Pick<Sandbox, "start">) {
+    this.#sandbox = sandbox;
+  }
 
   /** Sets the turn that receives events; null if no turn is running. */
   set output(output: TerminalSink | null) {
@@ -55,6 +61,7 @@ export class Terminals {
     this.#starting++;
     try {
       const terminal = await Terminal.start({
+        sandbox: this.#sandbox,
         command,
         outputByteLimit: Math.min(outputByteLimit, MAX_OUTPUT_BYTES),
         onOutput: (stream, data) => this.#print(terminalId, stream, data),

@@ -1,13 +1,15 @@
 import type { Readable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
-import { Backpressure } from "./backpressure.ts";
-import { OutputTail } from "./output-tail.ts";
+import { Backpressure } from "../process/backpressure.ts";
+import { OutputTail } from "../process/output-tail.ts";
+import type { Command, ExitStatus, RunningProcess } from "../process/process-group.ts";
+import type { Sandbox } from "../process/sandbox.ts";
 import { OutputThrottle } from "./output-throttle.ts";
-import { type Command, type ExitStatus, ProcessGroup } from "./process-group.ts";
 
 export type OutputStream = "stdout" | "stderr";
 
 export interface TerminalOptions {
+  readonly sandbox: Pick<Sandbox, "start">;
   readonly command: Command;
   /** Number of bytes to keep from the end of the output. */
   readonly outputByteLimit: number;
@@ -19,12 +21,12 @@ export interface TerminalOptions {
 export class Terminal {
   /** Resolves when the command has exited and its output has been passed to `onOutput`. */
   readonly completed: Promise<ExitStatus>;
-  readonly #group: ProcessGroup;
+  readonly #group: RunningProcess;
   readonly #tail: OutputTail;
   readonly #backpressure = new Backpressure();
   #exitStatus: ExitStatus | null = null;
 
-  private constructor(group: ProcessGroup, { outputByteLimit, onOutput }: TerminalOptions) {
+  private constructor(group: RunningProcess, { outputByteLimit, onOutput }: TerminalOptions) {
     this.#group = group;
     this.#tail = new OutputTail(outputByteLimit);
     const throttle = new OutputThrottle();
@@ -41,7 +43,7 @@ export class Terminal {
    * @throws NodeJS.ErrnoException if it cannot be started
    */
   static async start(options: TerminalOptions): Promise<Terminal> {
-    const group = await ProcessGroup.start(options.command);
+    const group = await options.sandbox.start(options.command);
     group.stdin.end();
     return new Terminal(group, options);
   }

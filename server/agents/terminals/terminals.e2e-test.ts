@@ -1,10 +1,11 @@
 import { tmpdir } from "node:os";
 import { expect, onTestFinished, test } from "vitest";
+import { NoSandbox } from "../process/no-sandbox.ts";
+import { minimalEnvironment } from "../process/process-environment.ts";
+import type { Command } from "../process/process-group.ts";
+import { isRunning, runningInGroup } from "../process/testing/processes.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
-import { minimalEnvironment } from "./process-environment.ts";
-import type { Command } from "./process-group.ts";
 import { Terminals, TooManyTerminalsError } from "./terminals.ts";
-import { isRunning, runningInGroup } from "./testing/processes.ts";
 
 function shell(line: string): Command {
   return { command: line, args: [], cwd: tmpdir(), env: minimalEnvironment(process.env), shell: true };
@@ -15,7 +16,7 @@ function node(script: string): Command {
 }
 
 function openTerminals(output: RecordingOutput | null = new RecordingOutput()): { terminals: Terminals; output: RecordingOutput } {
-  const terminals = new Terminals();
+  const terminals = new Terminals(new NoSandbox());
   terminals.output = output;
   onTestFinished(() => terminals.killAll());
   return { terminals, output: output ?? new RecordingOutput() };

@@ -1,11 +1,10 @@
-import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { expect, onTestFinished, test } from "vitest";
-import { type Environment, minimalEnvironment } from "./process-environment.ts";
-import { ProcessGroup } from "./process-group.ts";
-import { markEnvironment } from "./stray-processes.ts";
+import { NoSandbox } from "../process/no-sandbox.ts";
+import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
+import type { ProcessGroup } from "../process/process-group.ts";
+import { isRunning } from "../process/testing/processes.ts";
 import { Terminals } from "./terminals.ts";
-import { isRunning } from "./testing/processes.ts";
 import { TurnCommands } from "./turn-commands.ts";
 
 const shell = (command: string, env: Environment = {}) => ({
@@ -17,25 +16,25 @@ const shell = (command: string, env: Environment = {}) => ({
 });
 
 /** Starts a script, and waits for its first output. */
-async function start(script: string, env: Environment): Promise<ProcessGroup> {
-  const group = await ProcessGroup.start(shell(script, env));
+async function start(sandbox: NoSandbox, script: string, env: Environment): Promise<ProcessGroup> {
+  const group = await sandbox.start(shell(script, env));
   onTestFinished(() => group.kill());
   await once(group.stdout, "data");
   return group;
 }
 
 test("a stop ends the agent's commands of the turn, and no other process", async () => {
-  const agentId = randomUUID();
-  const ofCommand = markEnvironment({ IS_COMMAND: "1" }, agentId);
-  const commands = new TurnCommands(new Terminals(), agentId, () => "IS_COMMAND");
-  const server = await start("echo; read line; sh -c 'echo $$; exec sleep 1000' & wait", ofCommand);
+  const sandbox = new NoSandbox();
+  const ofCommand = { IS_COMMAND: "1" };
+  const commands = new TurnCommands(new Terminals(sandbox), sandbox, () => "IS_COMMAND");
+  const server = await start(sandbox, "echo; read line; sh -c 'echo $$; exec sleep 1000' & wait", ofCommand);
   await commands.begin();
   server.stdin.write("\n");
   const worker = Number(String(await once(server.stdout, "data")));
-  const helper = await start("echo; read line", markEnvironment({}, agentId));
-  const foreign = await start("echo; read line", markEnvironment({ IS_COMMAND: "1" }, randomUUID()));
-  const command = await start("echo; read line", ofCommand);
-  const stubborn = await start("trap '' TERM; echo; read line", ofCommand);
+  const helper = await start(sandbox, "echo; read line", {});
+  const foreign = await start(new NoSandbox(), "echo; read line", ofCommand);
+  const command = await start(sandbox, "echo; read line", ofCommand);
+  const stubborn = await start(sandbox, "trap '' TERM; echo; read line", ofCommand);
 
   expect(await commands.kill()).toBe(true);
   expect(await Promise.all([command.ended, stubborn.ended])).toMatchObject([{ signal: "SIGTERM" }, { signal: "SIGKILL" }]);
@@ -44,9 +43,10 @@ test("a stop ends the agent's commands of the turn, and no other process", async
 });
 
 test("a stop ends the terminals of the turn, but not those of earlier turns", async () => {
-  const terminals = new Terminals();
+  const sandbox = new NoSandbox();
+  const terminals = new Terminals(sandbox);
   onTestFinished(() => terminals.killAll());
-  const commands = new TurnCommands(terminals, randomUUID(), () => undefined);
+  const commands = new TurnCommands(terminals, sandbox, () => undefined);
   const earlier = terminals.get(await terminals.create(shell("exec sleep 1000")));
   await commands.begin();
   const current = terminals.get(await terminals.create(shell("exec sleep 1000")));

@@ -1,0 +1,46 @@
+/* The gateway decides on these values, and sends them to the agent host as JSON. */
+
+/** Program that starts the runner in a sandbox. */
+export type Launcher =
+  | { readonly kind: "bubblewrap"; readonly program: string }
+  /** The words of `SANDBOX_COMMAND`, with their placeholders. */
+  | { readonly kind: "command"; readonly words: readonly string[] };
+
+/** A file or folder of the machine that is visible in a sandbox. */
+export interface Mount {
+  readonly source: string;
+  /** Path in the sandbox. */
+  readonly target: string;
+  readonly isWritable: boolean;
+}
+
+export interface SandboxLimits {
+  /** Processes and threads. */
+  readonly processes: number;
+  /** Memory in bytes. */
+  readonly memory: number;
+  /** Disk space in bytes that programs must leave free. */
+  readonly diskReserve: number;
+}
+
+/** Rules of a session's sandbox. */
+export interface Isolation {
+  readonly launcher: Launcher;
+  /** Paths that the operator has made readable. */
+  readonly read: readonly string[];
+  /** Paths of the gateway that stay hidden, also below a readable folder. */
+  readonly hidden: readonly string[];
+  /** Whether the sandbox shares the machine's network instead of using the proxy. */
+  readonly sharesNetwork: boolean;
+  /** Hosts and private ranges that the proxy permits, as in `SANDBOX_HOSTS`. */
+  readonly hosts: readonly string[];
+  readonly limits: SandboxLimits;
+}
+
+/** Home folder of a session's programs. */
+export interface PrivateHome {
+  /** Absolute path. The folder exists. */
+  readonly path: string;
+  /** Files and folders outside of it that its programs need in a sandbox, such as a shared sign-in. */
+  readonly mounts: readonly Mount[];
+}

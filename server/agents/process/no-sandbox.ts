@@ -1,0 +1,37 @@
+import { randomUUID } from "node:crypto";
+import { type Command, ProcessGroup } from "../process/process-group.ts";
+import { ancestorsOf } from "../process/process-table.ts";
+import { findMarked, killStrays, markEnvironment, signalProcesses } from "../process/stray-processes.ts";
+import type { Sandbox, SandboxProcess } from "./sandbox.ts";
+
+/** Runs programs directly on the gateway's machine, with all rights of its user. Finds their processes by a variable. */
+export class NoSandbox implements Sandbox {
+  readonly #id = randomUUID();
+  #mayHaveProcesses = false;
+
+  start(command: Command): Promise<ProcessGroup> {
+    this.#mayHaveProcesses = true;
+    return ProcessGroup.start({ ...command, env: markEnvironment(command.env, this.#id) });
+  }
+
+  async processes(variable?: string): Promise<SandboxProcess[]> {
+    if (!this.#mayHaveProcesses) return [];
+    const all = await findMarked(this.#id);
+    const ids = variable === undefined ? all : await findMarked(this.#id, variable);
+    return Promise.all(
+      ids.map(async (id) => {
+        const ancestors = await ancestorsOf(id);
+        const [parent] = ancestors;
+        return { id, ancestors, isOrphan: parent !== undefined && parent !== process.pid && !all.includes(parent) };
+      }),
+    );
+  }
+
+  signal(ids: readonly number[], signal: NodeJS.Signals): Promise<void> {
+    return signalProcesses(ids, signal);
+  }
+
+  async close(): Promise<void> {
+    if (this.#mayHaveProcesses) await killStrays(this.#id);
+  }
+}

@@ -1,0 +1,31 @@
+import type { Command, RunningProcess } from "../process/process-group.ts";
+
+/** A process of a sandbox. IDs are valid only for that sandbox. */
+export interface SandboxProcess {
+  readonly id: number;
+  /** IDs of its parent, the parent's parent and so on. */
+  readonly ancestors: readonly number[];
+  /** Whether it has outlived the process that started it. */
+  readonly isOrphan: boolean;
+}
+
+/** The place in which all programs of a session run. They share its files and its loopback. */
+export interface Sandbox {
+  /**
+   * Starts a program. Opens the sandbox if it is not open.
+   *
+   * @throws NodeJS.ErrnoException if the program cannot be started
+   * @throws AgentError if the sandbox cannot be opened
+   */
+  start(command: Command): Promise<RunningProcess>;
+  /**
+   * Returns the running programs and their descendants.
+   *
+   * @param variable name of a variable that their environment must have
+   */
+  processes(variable?: string): Promise<SandboxProcess[]>;
+  /** Sends a signal to processes. Resolves when they have exited, or after a short time. */
+  signal(ids: readonly number[], signal: NodeJS.Signals): Promise<void>;
+  /** Kills every process inside. A later `start` opens the sandbox again. Never rejects. */
+  close(): Promise<void>;
+}

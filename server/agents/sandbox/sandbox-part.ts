@@ -1,0 +1,26 @@
+import type { Duplex } from "node:stream";
+import type { Command } from "../process/process-group.ts";
+
+/** A sandbox whose runner has started. */
+export interface OpenSandbox {
+  /** ID of the launcher on the gateway's machine. */
+  readonly pid: number;
+  /**
+   * Listens on the sandbox's loopback, and passes each connection out. Returns the port.
+   *
+   * @param port 0 for any free port
+   */
+  listen(port: number, accept: (connection: Duplex) => void): Promise<number>;
+  /** Kills every process from outside. */
+  kill(): Promise<void>;
+}
+
+/** A service that accompanies a sandbox from outside, such as its proxy. */
+export interface SandboxPart {
+  /** Called each time that the sandbox opens, before its first program starts. @throws AgentError */
+  open(sandbox: OpenSandbox): Promise<void>;
+  /** Returns the command that runs in place of the given one. */
+  adapt?(command: Command): Command | Promise<Command>;
+  /** Called each time that the sandbox has ended. */
+  close(): Promise<void>;
+}
