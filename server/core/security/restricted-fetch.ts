@@ -4,9 +4,9 @@ import http, { type ClientRequest, type IncomingMessage } from "node:http";
 import https from "node:https";
 import type { TcpSocketConnectOpts } from "node:net";
 import { Readable } from "node:stream";
-import ipaddr from "ipaddr.js";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import { AddressRanges, canonicalAddress } from "../config/address-ranges.ts";
+import { isPublicAddress } from "./public-address.ts";
 
 /** Time for a request, from the look-up to the last byte of the response, in ms. */
 export const REQUEST_MS = 5000;
@@ -148,7 +148,7 @@ export function permittedHost(networks: readonly string[]): (url: URL) => boolea
 /** Returns a function that says whether a canonical address is public, or in one of the networks. */
 function permittedIn(networks: readonly string[]): (address: string) => boolean {
   const permitted = new AddressRanges(networks);
-  return (address) => ipaddr.process(address).range() === "unicast" || permitted.includes(address);
+  return (address) => isPublicAddress(address) || permitted.includes(address);
 }
 
 function hostOf(url: URL): string {
