@@ -1,0 +1,41 @@
+import { lstatSync, readlinkSync, type Stats } from "node:fs";
+import { join, resolve, sep } from "node:path";
+import type { MountStep } from "./mount-plan.ts";
+
+/** Maximum number of symbolic links in a path, as in Linux. */
+const MAX_LINKS = 40;
+
+export interface ResolvedPath {
+  /** The path without symbolic links. */
+  readonly real: string;
+  readonly stats: Stats;
+  /** Steps that create the links which lead to it. */
+  readonly links: readonly MountStep[];
+}
+
+/**
+ * Follows the symbolic links in an absolute path. Returns null unless it leads to a regular file or a folder: a socket or a device would
+ * let programs act outside of their sandbox.
+ */
+export function resolvePath(path: string): ResolvedPath | null {
+  const links: MountStep[] = [];
+  const names = path.split(sep);
+  let real: string = sep;
+  try {
+    for (let name = names.shift(); name !== undefined; name = names.shift()) {
+      const next = join(real, name);
+      if (!lstatSync(next).isSymbolicLink()) real = next;
+      else if (links.length === MAX_LINKS) return null;
+      else {
+        const linksTo = resolve(real, readlinkSync(next));
+        links.push({ kind: "link", target: next, linksTo });
+        names.unshift(...linksTo.split(sep));
+        real = sep;
+      }
+    }
+    const stats = lstatSync(real);
+    return stats.isFile() || stats.isDirectory() ? { real, stats, links } : null;
+  } catch {
+    return null;
+  }
+}

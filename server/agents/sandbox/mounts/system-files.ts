@@ -1,0 +1,42 @@
+import { existsSync, readdirSync } from "node:fs";
+import type { MountStep } from "./mount-plan.ts";
+
+/** User and group ID of the programs in a sandbox. */
+export const SANDBOX_USER = 1000;
+
+/** Folders of the operating system and of installed software. */
+export const SYSTEM_FOLDERS = ["/usr", "/opt", "/bin", "/sbin", "/lib", "/lib32", "/lib64", "/nix/store", "/gnu/store"];
+
+/** Entries of `/etc` that programs need, or that name the machine's package mirrors. */
+const SETTINGS =
+  /^(alternatives|ld\.so\..*|ld-musl-.*|ca-certificates(\.conf)?|crypto-policies|localtime|timezone|os-release|\w+[-_](release|version)|locale\.(alias|conf)|nsswitch\.conf|gai\.conf|protocols|services|mime\.types|shells|terminfo|fonts|profile|bash\.bashrc|bashrc|inputrc|zsh|gitconfig|npmrc|pip\.conf|python[\d.]*|perl|php|ruby|maven|java.*|chromium(\.d)?)$/;
+
+/** Trusted certificates, without the private keys beside them. */
+const CERTIFICATES = [
+  "/etc/ssl/certs",
+  "/etc/ssl/cert.pem",
+  "/etc/ssl/ca-bundle.pem",
+  "/etc/ssl/openssl.cnf",
+  "/etc/pki/ca-trust",
+  "/etc/pki/java",
+  "/etc/pki/tls/certs",
+  "/etc/pki/tls/cert.pem",
+  "/etc/pki/tls/openssl.cnf",
+  "/var/lib/ca-certificates",
+];
+
+/** Returns the paths of the machine's settings that a sandbox shows. */
+export function systemSettings(sharesNetwork: boolean): string[] {
+  const names = existsSync("/etc") ? readdirSync("/etc").filter((name) => SETTINGS.test(name)) : [];
+  return [...names.map((name) => `/etc/${name}`), ...CERTIFICATES, ...(sharesNetwork ? ["/etc/hosts", "/etc/resolv.conf"] : [])];
+}
+
+/** Returns files of `/etc` that describe the sandbox instead of the machine. Pure. */
+export function ownSettings(home: string, sharesNetwork: boolean): MountStep[] {
+  const files = {
+    "/etc/passwd": `agent:x:${SANDBOX_USER}:${SANDBOX_USER}::${home}:/bin/sh\nnobody:x:65534:65534::/:/bin/false\n`,
+    "/etc/group": `agent:x:${SANDBOX_USER}:\nnogroup:x:65534:\n`,
+    ...(sharesNetwork ? {} : { "/etc/hosts": "127.0.0.1 localhost\n::1 localhost\n" }),
+  };
+  return Object.entries(files).map(([target, content]) => ({ kind: "file", target, content }));
+}
