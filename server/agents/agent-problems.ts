@@ -1,5 +1,5 @@
 import { access, constants } from "node:fs/promises";
-import { delimiter, join, resolve } from "node:path";
+import { delimiter, resolve } from "node:path";
 import type { AgentConfig } from "../../generated/gateway/types.ts";
 import { secretNames } from "./secret-variables.ts";
 
@@ -33,14 +33,19 @@ export async function problemOf(entry: AgentConfig, { env, hasCredential }: Agen
 
 /** Whether a command is an executable program: a path, or a name in one of the folders of `PATH`. */
 export async function isProgram(command: string, searchPath: string): Promise<boolean> {
-  const places = /[/\\]/.test(command) ? [resolve(command)] : searchPath.split(delimiter).map((folder) => join(folder, command));
+  return (await findProgram(command, searchPath)) !== null;
+}
+
+/** Returns the absolute path of such a program; null if there is none. */
+export async function findProgram(command: string, searchPath: string): Promise<string | null> {
+  const places = /[/\\]/.test(command) ? [resolve(command)] : searchPath.split(delimiter).map((folder) => resolve(folder, command));
   for (const place of places) {
     try {
       await access(place, constants.X_OK);
-      return true;
+      return place;
     } catch {
       // It may be in another folder.
     }
   }
-  return false;
+  return null;
 }

@@ -28,6 +28,7 @@ import type { OperatorRequest } from "./commands/operator/operator-command.ts";
 import type { Core } from "./core.ts";
 import * as features from "./features.ts";
 import { healthModule } from "./health-module.ts";
+import { openSandboxPolicy } from "./sandbox-setup.ts";
 
 /** The modules of a gateway, with the services that the process and the transports use. */
 export type Modules = Awaited<ReturnType<typeof createModules>>;
@@ -52,7 +53,8 @@ export async function createModules(core: Core, port: number, connections: () =>
   }
 
   // Modules that others depend on.
-  const parts = createSessionParts(contextOf("sessions"), { catalogue, podium }, cluster);
+  const sandboxPolicy = await openSandboxPolicy(core);
+  const parts = createSessionParts(contextOf("sessions"), { catalogue, podium, sandboxPolicy }, cluster);
   const jobs = use("jobs", jobsModule, (tenantId) => parts.broadcaster.members(tenantId).size > 0);
   const people = use("people", peopleModule, parts, verifier, identity);
   const settings = use("settings", settingsModule, parts, new ConfigurationRecorder({ storage, log }), shared?.configStore ?? null);

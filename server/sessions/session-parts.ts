@@ -4,6 +4,7 @@ import { LogBroadcaster } from "../../packages/event-log/log-broadcaster.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
+import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import { BudgetStore } from "../billing/budget-store.ts";
 import { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
@@ -24,6 +25,7 @@ export interface SessionParts {
   catalogue: AgentCatalogue;
   /** Null if no agents run on Podium. */
   podium: Podium | null;
+  sandboxPolicy: SandboxPolicy;
   broadcaster: Broadcaster;
   /** Publishes the events of rooms, which are committed together with those of sessions. */
   roomBroadcaster: LogBroadcaster;
@@ -50,7 +52,7 @@ const DISK_FULL = {
 /** @param cluster null for a single gateway */
 export function createSessionParts(
   context: ModuleContext,
-  { catalogue, podium }: Pick<SessionParts, "catalogue" | "podium">,
+  { catalogue, podium, sandboxPolicy }: Pick<SessionParts, "catalogue" | "podium" | "sandboxPolicy">,
   cluster: { readonly hosts: HostKeeper; readonly sessions: SessionOwners } | null,
 ): SessionParts {
   const { storage, config, gate, gateways, metrics, log, now } = context;
@@ -78,6 +80,8 @@ export function createSessionParts(
   const credits = new CreditLedger(storage, budgets, now);
   const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, log, now });
   const provisions = new Provisions();
+  // The first source, because the others depend on it.
+  provisions.add(async ({ session }) => ({ isolation: sandboxPolicy.isolationOf(session.agentType) }));
   provisions.add(async () => ({ networks: config.webhookNetworks }));
   const hosts = new AgentHosts(storage.layout.root, podium, cluster?.hosts);
   const directory = new SessionDirectory({
@@ -111,6 +115,7 @@ export function createSessionParts(
   return {
     catalogue,
     podium,
+    sandboxPolicy,
     broadcaster,
     roomBroadcaster,
     eventLog,

@@ -3,7 +3,7 @@ import { join, relative, sep } from "node:path";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 
 /** Entries of a data folder that a cluster has in its shared folder. */
-const SHARED = ["sessions", "tenants", "api-keys", "encryption-keys", "podium"];
+const SHARED = ["sessions", "tenants", "api-keys", "encryption-keys", "sandbox-defaults", "podium"];
 /** Databases and parked events, directly in the folder of a session or tenant. A workspace may have files with such names. */
 const LOCAL = /^(sessions|tenants)\/[^/]+\/[^/]+\.(db|db-wal|db-shm|journal)$/;
 

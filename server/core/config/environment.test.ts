@@ -78,6 +78,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     expensiveLimit: null,
     agentsFile: null,
     podium: null,
+    sandbox: { mode: "off", command: null, settings: { read: [], processes: 1024, memory: "4GiB" }, changed: [] },
     roomsFile: null,
     assistant: null,
     ollamaUrl: null,
@@ -102,6 +103,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
 test("production mode requires tokens and listens on all interfaces", () => {
   expect(readConfig(PRODUCTION)).toEqual({
     ...readConfig({}),
+    sandbox: { ...readConfig({}).sandbox, mode: "auto" },
     creditGrants: "operator",
     integrationNetworks: [],
     webhookNetworks: [],

@@ -10,6 +10,7 @@ import { type ObjectsConfig, readObjects } from "./objects.ts";
 import { type PodiumConfig, readPodium } from "./podium.ts";
 import { readNetworks } from "./private-networks.ts";
 import { type RateLimitConfig, readRateLimits } from "./rate-limits.ts";
+import { readSandbox, type SandboxConfig } from "./sandbox.ts";
 import { readStore, type StoreConfig } from "./store.ts";
 import { readTelemetry, type TelemetryConfig } from "./telemetry.ts";
 import { type Env, flag, oneOf, type Variables, valueOrDefault } from "./variables.ts";
@@ -33,6 +34,7 @@ export interface Config
   /** File with predefined rooms; null if there is none. */
   roomsFile: string | null;
   podium: PodiumConfig | null;
+  sandbox: SandboxConfig;
   /** Model by which the search finds texts with a similar meaning; null if there is none. */
   embedding: EmbeddingConfig | null;
   /** Keys that encrypt stored secrets. The first one encrypts, all of them decrypt. */
@@ -76,6 +78,7 @@ export function readConfig(variables: Env): Config {
     roomsFile: env["ROOMS_FILE"] || null,
     ...readAssistant(env, problems),
     podium: readPodium(env, problems),
+    sandbox: readSandbox(env, devMode, problems),
     embedding: readEmbedding(env, problems),
     encryptionKeys: readEncryptionKeys(env, problems),
     integrationNetworks: readNetworks(env, "INTEGRATION_NETWORKS", devMode, problems),

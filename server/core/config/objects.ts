@@ -1,3 +1,4 @@
+import { bytesOf } from "./sizes.ts";
 import { type Variables, valueOrDefault } from "./variables.ts";
 
 /** The S3 bucket with the content of uploaded files. */
@@ -22,7 +23,6 @@ export interface ObjectsConfig {
 
 const EXAMPLE = "s3://KEY:SECRET@bucket/prefix?endpoint=https://s3.example.com&region=eu-central-1";
 const OPTIONS = ["endpoint", "region"];
-const UNITS = ["", "KiB", "MiB", "GiB", "TiB"];
 
 /** Reads `OBJECTS_URL` and `MAX_FILE_QUOTA`. */
 export function readObjects(env: Variables, problems: string[]): ObjectsConfig {
@@ -58,10 +58,4 @@ function bucketOf(text: string, env: Variables): BucketConfig | string {
   } catch {
     return "has a percent sign that encodes nothing. Write it as %25.";
   }
-}
-
-function bytesOf(text: string): number | null {
-  const [, count, unit = ""] = /^(\d+) ?([KMGT]iB)?$/.exec(text) ?? [];
-  const bytes = Number(count) * 1024 ** UNITS.indexOf(unit);
-  return Number.isSafeInteger(bytes) ? bytes : null;
 }

@@ -127,6 +127,27 @@ const AGENTS = {
   },
 } as const;
 
+const SANDBOX = {
+  SANDBOX: {
+    ifUnset: "`off` in dev mode, else `auto`",
+    about:
+      "whether the programs of sessions run in [sandboxes](../operate/sandbox.md): `auto` where that is possible, `required` or `off`. With `off`, the other variables of this table are rejected",
+  },
+  SANDBOX_COMMAND: {
+    ifUnset: "bubblewrap",
+    about: "command line that starts a sandbox, like `podman run -i …`. Quote words as in a shell; nothing is expanded",
+  },
+  SANDBOX_HOSTS: {
+    ifUnset: "`public`; with `auto` and data of a version without sandboxes, `host`",
+    about:
+      "hosts that sessions may reach, separated by commas: `public`, names, `*.example.com`, addresses and ranges, each with an optional `:port`. `none` permits none, and `host` shares the machine's network",
+  },
+  SANDBOX_READ: { about: "further files and folders that sessions may read, as absolute paths separated by commas" },
+  SANDBOX_PROCESSES: { default: "1024", about: "maximum number of processes and threads of a session" },
+  SANDBOX_MEMORY: { default: "4GiB", about: "maximum memory of a session" },
+  SANDBOX_DISK_RESERVE: { ifUnset: "1GiB, at most 10 % of the file system", about: "disk space that sessions must leave free" },
+} as const;
+
 const NOTIFICATIONS = {
   SMTP_URL: {
     about:
@@ -202,6 +223,7 @@ export const VARIABLE_GROUPS = {
   "Sign-in": SIGN_IN,
   "External identity provider": EXTERNAL_PROVIDER,
   Agents: AGENTS,
+  Sandboxes: SANDBOX,
   "Email and notifications": NOTIFICATIONS,
   "Files, search and rooms": CONTENT,
   "Configuration store": CONFIGURATION_STORE,

@@ -80,6 +80,11 @@ export class Layout {
     return join(this.files, "encryption-keys");
   }
 
+  /** Record of whether a version without sandboxes has created the data. */
+  get sandboxDefaults(): string {
+    return join(this.files, "sandbox-defaults");
+  }
+
   /** Port and secret of the proxy by which git reaches GitHub. It is beside the copies, because agents may outlive them. */
   get gitProxy(): string {
     return join(this.root, this.hasCopies ? ".." : "", "git-proxy");

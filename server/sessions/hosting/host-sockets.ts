@@ -17,7 +17,7 @@ export class HostSockets {
   readonly #folder: string;
 
   constructor(dataDir: string) {
-    this.#folder = folderFor(resolve(dataDir));
+    this.#folder = socketFolderOf(dataDir);
   }
 
   pathOf(name: string): string {
@@ -60,7 +60,8 @@ export async function keptSocket(dataDir: string): Promise<string> {
 }
 
 /** Returns the folder for the sockets of a gateway: in its data folder, unless that has a long path. */
-function folderFor(dataDir: string): string {
+export function socketFolderOf(folder: string): string {
+  const dataDir = resolve(folder);
   const inside = join(dataDir, "hosts");
   if (Buffer.byteLength(takenSocket(join(inside, `${KEPT}12345678.sock`))) <= MAX_SOCKET_PATH_BYTES) return inside;
   return join(tmpdir(), `diminuendo-${createHash("sha256").update(dataDir).digest("hex").slice(0, 16)}`);

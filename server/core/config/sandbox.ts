@@ -1,0 +1,82 @@
+import { isAbsolute } from "node:path";
+import { hostRuleProblems } from "../security/host-rules.ts";
+import { shellWords } from "../util/shell-words.ts";
+import { bytesOf } from "./sizes.ts";
+import { VARIABLES } from "./variable-definitions.ts";
+import { list, oneOf, type Variables, valueOrDefault } from "./variables.ts";
+
+const MODES = ["auto", "required", "off"] as const;
+/** Variable of each setting that a catalogue entry can override. */
+export const SETTING_VARIABLES = {
+  hosts: "SANDBOX_HOSTS",
+  read: "SANDBOX_READ",
+  processes: "SANDBOX_PROCESSES",
+  memory: "SANDBOX_MEMORY",
+  diskReserve: "SANDBOX_DISK_RESERVE",
+} as const;
+/** The sandbox itself needs about a dozen threads. The upper bound is the largest process ID of Linux. */
+const PROCESSES = { min: 32, max: 4_194_304 };
+const MIN_MEMORY_MIB = 64;
+
+/** Settings of a sandbox as the operator writes them, in variables or in a catalogue entry. */
+export interface SandboxSettings {
+  readonly hosts?: readonly string[] | undefined;
+  readonly read?: readonly string[] | undefined;
+  readonly processes?: number | undefined;
+  readonly memory?: string | undefined;
+  readonly diskReserve?: string | undefined;
+}
+
+/** Configuration of the sandboxes of sessions. */
+export interface SandboxConfig {
+  readonly mode: (typeof MODES)[number];
+  /** Words of `SANDBOX_COMMAND`; null for bubblewrap. */
+  readonly command: readonly string[] | null;
+  /** Valid settings. The defaults of `hosts` and `diskReserve` depend on the installation. */
+  readonly settings: SandboxSettings & { readonly processes: number; readonly memory: string };
+  /** Names of the variables that differ from their defaults. */
+  readonly changed: readonly string[];
+}
+
+/** Reads `SANDBOX` and `SANDBOX_*`. */
+export function readSandbox(env: Variables, devMode: boolean, problems: string[]): SandboxConfig {
+  const mode = oneOf(env, "SANDBOX", MODES, devMode ? "off" : "auto", problems) as SandboxConfig["mode"];
+  const command = env["SANDBOX_COMMAND"] ? shellWords(env["SANDBOX_COMMAND"]) : null;
+  if (env["SANDBOX_COMMAND"] && !command?.[0])
+    problems.push("SANDBOX_COMMAND: must be a program with its arguments, and close each quote.");
+  const processes = valueOrDefault(env, "SANDBOX_PROCESSES");
+  const settings = {
+    hosts: env["SANDBOX_HOSTS"] ? list(env, "SANDBOX_HOSTS") : undefined,
+    read: list(env, "SANDBOX_READ"),
+    processes: /^\d+$/.test(processes) ? Number(processes) : Number.NaN,
+    memory: valueOrDefault(env, "SANDBOX_MEMORY"),
+    diskReserve: env["SANDBOX_DISK_RESERVE"] || undefined,
+  };
+  for (const [setting, problem] of settingProblems(settings)) problems.push(`${SETTING_VARIABLES[setting]}: ${problem}.`);
+  const given = (["SANDBOX_COMMAND", ...Object.values(SETTING_VARIABLES)] as const).filter((name) => env[name]);
+  if (mode === "off") {
+    const off = env["SANDBOX"] ? "SANDBOX=off" : "SANDBOX=off, the default in dev mode";
+    for (const name of given) problems.push(`${name}: must not be set with ${off}. Remove it, or set SANDBOX to auto or required.`);
+  }
+  return { mode, command, settings, changed: given.filter((name) => env[name] !== VARIABLES[name].default) };
+}
+
+/** Returns the invalid settings, each with a text that follows its name. */
+export function settingProblems(settings: SandboxSettings): [setting: keyof SandboxSettings, problem: string][] {
+  const { hosts, read = [], processes, memory, diskReserve } = settings;
+  const problems: [keyof SandboxSettings, string][] = [];
+  if (hosts?.length === 0) problems.push(["hosts", "must not be empty. To permit no host, use none"]);
+  for (const problem of hostRuleProblems(hosts ?? [])) problems.push(["hosts", problem]);
+  for (const path of read) {
+    if (!isAbsolute(path) || path.includes("\0")) problems.push(["read", `must have absolute paths, but has ${JSON.stringify(path)}`]);
+  }
+  if (processes !== undefined && !(processes >= PROCESSES.min && processes <= PROCESSES.max)) {
+    problems.push(["processes", `must be a number from ${PROCESSES.min} to ${PROCESSES.max}`]);
+  }
+  if (memory !== undefined && (bytesOf(memory) ?? 0) < MIN_MEMORY_MIB * 1024 ** 2) {
+    problems.push(["memory", `must be a size of at least ${MIN_MEMORY_MIB}MiB, like 512MiB or 4GiB`]);
+  }
+  if (diskReserve !== undefined && bytesOf(diskReserve) === null)
+    problems.push(["diskReserve", "must be 0, or a size like 500MiB or 20GiB"]);
+  return problems;
+}
