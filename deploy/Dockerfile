@@ -12,9 +12,9 @@ RUN mv node_modules/sqlite-vec-linux-* . \
   && find node_modules -type f \( -name '*.map' -o -name '*.d.ts' -o -name '*.d.mts' -o -name '*.d.cts' \) -delete
 
 FROM node:24-bookworm-slim
-# tini reaps the processes that agents leave behind. git clones repositories into workspaces.
+# tini reaps the processes that agents leave behind. git clones repositories into workspaces. bubblewrap starts sandboxes.
 RUN apt-get update \
-  && apt-get install -y --no-install-recommends ca-certificates git tini \
+  && apt-get install -y --no-install-recommends bubblewrap ca-certificates git tini \
   && rm -rf /var/lib/apt/lists/* \
   && install -d -o node -g node -m 0700 /data /files \
   && ln -s /opt/diminuendo/clients/cli/diminuendo.js /usr/local/bin/diminuendo

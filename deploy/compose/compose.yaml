@@ -8,7 +8,12 @@ x-gateway: &gateway
   stop_signal: SIGQUIT
   stop_grace_period: 11m
   cap_drop: [ALL]
-  security_opt: ["no-new-privileges:true"]
+  security_opt:
+    - no-new-privileges:true
+    # For the sandboxes of sessions. Docker's defaults deny namespaces, mounts and a new /proc.
+    - seccomp=../seccomp.json
+    - apparmor=unconfined
+    - systempaths=unconfined
   ulimits: { core: 0 }
   networks: [gateways]
   # Further variables, for example the key of a model.
