@@ -11,9 +11,9 @@ import { ownSettings, SYSTEM_FOLDERS, systemSettings } from "./mounts/system-fil
 export type { MountStep };
 
 /** Folders that many programs or users share. */
-const SHARED_FOLDER = /^\/(tmp|var(\/(tmp|lib|log|cache))?|etc|run|home(\/[^/]+)?|root|srv|mnt|media|)$/;
-/** Folders of the kernel. A sandbox has its own. */
-const KERNEL_FOLDERS = ["/proc", "/dev", "/sys"];
+const SHARED_FOLDER = /^\/(tmp|var(\/(tmp|lib|log|cache))?|etc|run|home(\/[^/]+)?|root|srv|mnt|media)$/;
+/** The root, and the paths of the kernel. A sandbox has its own. */
+const KERNEL_PATH = /^\/((proc|sys|dev(?!\/shm\/))(\/|$)|$)/;
 
 export interface MountOptions {
   readonly isolation: Pick<Isolation, "read" | "hidden" | "sharesNetwork">;
@@ -31,9 +31,8 @@ export async function mountsOf({ isolation, entry, workspace, home, env, program
   const hidden = resolveAll(isolation.hidden);
   const own = resolveAll([env["HOME"] ?? "/", process.cwd()]).filter(({ real }) => real !== "/" && !SYSTEM_FOLDERS.includes(real));
   const wide = [...own, ...resolveAll([tmpdir()])].map(({ real }) => real);
-  const isTooWide = (folder: string) => SHARED_FOLDER.test(folder) || wide.some((one) => isWithin(folder, one));
-  const forbidden = [...KERNEL_FOLDERS, ...hidden.map(({ real }) => real)];
-  const isAllowed = ({ real }: ResolvedPath) => real !== "/" && !forbidden.some((folder) => isWithin(folder, real));
+  const isTooWide = (folder: string) => SHARED_FOLDER.test(folder) || KERNEL_PATH.test(folder) || wide.some((one) => isWithin(folder, one));
+  const isAllowed = ({ real }: ResolvedPath) => !KERNEL_PATH.test(real) && !hidden.some((folder) => isWithin(folder.real, real));
   const installations = new Installations(
     own.map(({ real }) => real),
     isTooWide,
