@@ -77,6 +77,7 @@ const PROJECTS: Options[] = [
   ...withIsolated("e2e", END_TO_END, EXCLUDED),
   suite("long", { testTimeout: 600_000, hookTimeout: 600_000 }),
   suite("s3"),
+  suite("sandbox"),
   suite("browser", { maxWorkers: 1 }),
   // Each file starts servers and runs many checks at a time.
   suite("conformance", { maxWorkers: 1 }),

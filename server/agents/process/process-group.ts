@@ -70,21 +70,27 @@ export class ProcessGroup implements RunningProcess {
   /**
    * Starts a program.
    *
+   * @param inputs contents of its descriptors from 3 on
    * @throws NodeJS.ErrnoException if it cannot be started
    */
-  static async start({ command, args, cwd, env, shell }: Command): Promise<ProcessGroup> {
+  static async start({ command, args, cwd, env, shell }: Command, inputs: readonly string[] = []): Promise<ProcessGroup> {
     const guard = workGuard();
     if (guard !== null) {
       guard.expectProcesses();
       await whenNotHeld();
     }
     return new Promise((resolve, reject) => {
-      const child = spawn(command, args, { cwd, env: { ...env, ...guard?.environment }, shell, detached: true, stdio: "pipe" });
+      const stdio = Array<"pipe">(3 + inputs.length).fill("pipe");
+      const child = spawn(command, args, { cwd, env: { ...env, ...guard?.environment }, shell, detached: true, stdio });
       if (guard !== null && child.pid !== undefined) child.once("exit", guard.watch(child.pid));
       child.once("error", reject);
       child.once("spawn", () => {
         child.off("error", reject);
         child.on("error", () => undefined);
+        for (const [index, input] of inputs.entries()) {
+          const pipe = child.stdio[3 + index] as Writable;
+          pipe.on("error", () => undefined).end(input, () => pipe.destroy());
+        }
         resolve(new ProcessGroup(child, child.pid as number));
       });
     });

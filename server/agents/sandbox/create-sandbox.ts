@@ -2,6 +2,8 @@ import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { NoSandbox } from "../process/no-sandbox.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentContext, AgentEvent, AgentProvisions } from "../runtime/agent-runtime.ts";
+import { RunnerSandbox } from "./runner-sandbox.ts";
+import type { SandboxPart } from "./sandbox-part.ts";
 
 export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn"> {
   /** The agent's entry in the catalogue; undefined for programs of the gateway itself. */
@@ -12,6 +14,9 @@ export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">
 }
 
 /** Creates the sandbox of a session. It uses no resources before its first program. The caller closes it. */
-export function createSandbox(_options: SandboxOptions): Sandbox {
-  return new NoSandbox();
+export function createSandbox(options: SandboxOptions): Sandbox {
+  const { isolation, home } = options.provisions;
+  if (isolation === undefined) return new NoSandbox();
+  const parts: SandboxPart[] = [];
+  return new RunnerSandbox({ ...options, isolation, home, parts });
 }

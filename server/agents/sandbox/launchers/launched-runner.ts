@@ -1,0 +1,100 @@
+import { readFile } from "node:fs/promises";
+import { waitAtMost } from "../../../../packages/async/timeout.ts";
+import { workGuard } from "../../../core/util/work-guard.ts";
+import { OutputTail } from "../../process/output-tail.ts";
+import { ProcessGroup } from "../../process/process-group.ts";
+import { parentOf, processIds, statFields } from "../../process/process-table.ts";
+import { signalProcesses } from "../../process/stray-processes.ts";
+import { type LaunchPlan, launchCommand } from "./launch-command.ts";
+
+const STDERR_BYTES = 4096;
+/** Time in ms in which a launcher has to remove its container: after the runner's end, and again after SIGTERM. */
+const REMOVE_MS = 5_000;
+/** Positions in `statFields`. */
+const SESSION = 3;
+const START_TIME = 19;
+
+/** The processes on the gateway's machine that keep a sandbox alive. */
+export class LaunchedRunner {
+  readonly launcher: ProcessGroup;
+  readonly #plan: LaunchPlan;
+  readonly #stderr = new OutputTail(STDERR_BYTES);
+  /** Process whose end ends all others. The start time tells it from a later process with the same ID. */
+  #root: { readonly id: number; readonly startTime: string | undefined } | undefined;
+  #unwatch: (() => void) | undefined;
+
+  private constructor(launcher: ProcessGroup, plan: LaunchPlan) {
+    this.launcher = launcher;
+    this.#plan = plan;
+    launcher.stderr.setEncoding("utf8").on("data", (text: string) => {
+      this.#stderr.push(text);
+      // A runner that floods its standard error only blocks itself.
+      if (this.#stderr.read().truncated) launcher.stderr.pause();
+    });
+  }
+
+  static async start(plan: LaunchPlan): Promise<LaunchedRunner> {
+    const { command, inputs } = await launchCommand(plan);
+    return new LaunchedRunner(await ProcessGroup.start(command, inputs), plan);
+  }
+
+  /** What the launcher and the runner have written to their standard error. */
+  get output(): string {
+    return this.#stderr.read().text.trim();
+  }
+
+  /** ID of a process of which the sandbox's programs are descendants. */
+  get pid(): number {
+    return this.#isBubblewrap ? this.launcher.pid : (this.#root?.id ?? this.launcher.pid);
+  }
+
+  get #isBubblewrap(): boolean {
+    return this.#plan.isolation.launcher.kind === "bubblewrap";
+  }
+
+  /**
+   * Finds the first process of bubblewrap's namespace, or else the runner, which a container engine does not start as a descendant of the
+   * launcher. Call it before the first program starts, while the runner can be trusted. Finds nothing in a virtual machine.
+   */
+  async locate(): Promise<void> {
+    const id = await (this.#isBubblewrap ? childOf(this.launcher.pid) : findByTitle(`sandbox ${this.#plan.id}`));
+    if (id === undefined) return;
+    const fields = await statOf(id);
+    this.#root = { id, startTime: fields[START_TIME] };
+    if (!this.#isBubblewrap && Number(fields[SESSION]) === id) this.#unwatch = workGuard()?.watch(id);
+  }
+
+  /** Kills every process of the sandbox, without the runner's help. Never rejects. */
+  async kill(): Promise<void> {
+    const root = this.#root;
+    this.launcher.stdin.destroy();
+    if (root?.startTime !== undefined && (await statOf(root.id))[START_TIME] === root.startTime) {
+      // The first process of a namespace exits after all others.
+      await signalProcesses([root.id], "SIGKILL");
+    }
+    this.#unwatch?.();
+    if (this.#isBubblewrap) await this.launcher.kill();
+    else if ((await waitAtMost(this.launcher.ended, REMOVE_MS)) === undefined) await this.launcher.end(REMOVE_MS);
+    this.launcher.stdout.destroy();
+    this.launcher.stderr.destroy();
+  }
+}
+
+async function statOf(id: number): Promise<string[]> {
+  return statFields(await readFile(`/proc/${id}/stat`, "utf8").catch(() => ""));
+}
+
+async function childOf(parent: number): Promise<number | undefined> {
+  // Not every kernel has this file.
+  const listed = Number.parseInt(await readFile(`/proc/${parent}/task/${parent}/children`, "utf8").catch(() => ""), 10);
+  return listed > 0 ? listed : findProcess(async (id) => (await parentOf(id)) === parent);
+}
+
+function findByTitle(title: string): Promise<number | undefined> {
+  return findProcess(async (id) => (await readFile(`/proc/${id}/cmdline`, "utf8").catch(() => "")).split("\0")[0] === title);
+}
+
+async function findProcess(isWanted: (id: number) => Promise<boolean>): Promise<number | undefined> {
+  for (const id of (await processIds()).reverse()) if (await isWanted(id)) return id;
+  return undefined;
+}

@@ -1,0 +1,138 @@
+import { once } from "node:events";
+import { readFile, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import { join } from "node:path";
+import { buffer, text } from "node:stream/consumers";
+import { expect, test } from "vitest";
+import { processIds } from "../process/process-table.ts";
+import { AgentError } from "../runtime/agent-runtime.ts";
+import type { OpenSandbox, SandboxPart } from "./sandbox-part.ts";
+import { testSandbox } from "./testing/test-sandbox.ts";
+
+const MEBIBYTE = 2 ** 20;
+
+/** Returns a part that records its calls. */
+function recorder(open: (sandbox: OpenSandbox) => Promise<unknown> = async () => undefined): SandboxPart & { calls: string[] } {
+  const calls: string[] = [];
+  return {
+    calls,
+    open: async (sandbox) => void (await Promise.all([calls.push("open"), open(sandbox)])),
+    adapt: (command) => ({ ...command, env: { ...command.env, ADAPTED: "yes" } }),
+    close: async () => void calls.push("close"),
+  };
+}
+
+async function isRunning(word: string): Promise<boolean> {
+  const lines = await Promise.all((await processIds()).map((id) => readFile(`/proc/${id}/cmdline`, "utf8").catch(() => "")));
+  return lines.some((line) => line.includes(word));
+}
+
+test("a program has its pipes, its exit status and the error of its start", async () => {
+  const { sandbox, workspace, run, start } = await testSandbox({ parts: [] });
+  expect(await run("echo out; echo err >&2; exit 3")).toEqual({ stdout: "out\n", stderr: "err\n", exitCode: 3, signal: null });
+  expect(await run("kill -TERM $$")).toMatchObject({ exitCode: null, signal: "SIGTERM" });
+
+  const cat = await start("cat");
+  const bytes = Buffer.alloc(12 * MEBIBYTE, "0123456789");
+  cat.stdin.end(bytes);
+  expect((await buffer(cat.stdout)).equals(bytes)).toBe(true);
+
+  await writeFile(join(workspace, "text"), "");
+  const failure = (command: string, cwd = workspace) => sandbox.start({ command, args: [], cwd, env: {}, shell: false });
+  await expect(failure("missing")).rejects.toMatchObject({ code: "ENOENT" });
+  await expect(failure("./text")).rejects.toMatchObject({ code: "EACCES" });
+  await expect(failure("/bin/sh", join(workspace, "text"))).rejects.toMatchObject({ code: "ENOTDIR" });
+  await expect(failure("a\0b")).rejects.toMatchObject({ code: "EINVAL" });
+});
+
+test("only the workspace, the home and temporary folders of limited size are writable", async () => {
+  const { run } = await testSandbox({ parts: [], isolation: { limits: { processes: 100, memory: MEBIBYTE, diskReserve: 0 } } });
+  const tried = await run(
+    'for f in . "$HOME" "$TMPDIR" /dev/shm / /dev /etc /usr; do touch "$f/new" 2>/dev/null && printf y || printf n; done',
+  );
+  expect(tried.stdout).toBe("yyyynnnn");
+  expect((await run("for f in /tmp /dev/shm; do head -c 2000000 /dev/zero > $f/large || printf full; done")).stdout).toBe("fullfull");
+  expect((await run("id -u; grep CapBnd /proc/self/status")).stdout).toMatch(/^1000\nCapBnd:\s+0+\n$/);
+});
+
+test("output that nobody reads blocks no other program, and closing it ends the writer", async () => {
+  const { run, start } = await testSandbox({ parts: [] });
+  const flood = await start("exec head -c 50000000 /dev/zero");
+  await once(flood.stdout, "readable");
+  expect((await run("head -c 3000000 /dev/zero")).stdout).toHaveLength(3_000_000);
+  expect(flood.stdout.readableLength).toBeLessThan(MEBIBYTE);
+  flood.stdout.destroy();
+  expect((await flood.ended).exitCode).not.toBe(0);
+});
+
+test("processes are listed and signalled, and none outlives the sandbox", async () => {
+  const { sandbox, run, start } = await testSandbox({ parts: [] });
+  const seconds = `1000.${process.pid}`;
+  const stubborn = await start("trap '' TERM; echo; read line");
+  await once(stubborn.stdout, "data");
+  const detach = `setsid sh -c 'touch $$; exec sleep ${seconds}' >/dev/null 2>&1 & until test -e $!; do :; done; echo $!`;
+  const id = Number((await run(detach, { IS_COMMAND: "1" })).stdout);
+  expect(await sandbox.processes("IS_COMMAND")).toEqual([{ id, ancestors: [1], isOrphan: true }]);
+  await sandbox.signal([id], "SIGTERM");
+  expect(await sandbox.processes()).toMatchObject([{ id: stubborn.pid, isOrphan: false }]);
+  await stubborn.end(1);
+  expect(await stubborn.ended).toEqual({ exitCode: null, signal: "SIGKILL" });
+
+  await run(detach);
+  // A stopped runner obeys nothing.
+  await once((await start("read line; kill -STOP $PPID")).stdin.end("\n"), "finish");
+  expect(await isRunning(seconds)).toBe(true);
+  await sandbox.close();
+  expect(await isRunning(seconds)).toBe(false);
+});
+
+test("a sandbox whose runner was killed ends its programs, and opens again", async () => {
+  const part = recorder();
+  const { sandbox, run, start, warnings } = await testSandbox({ parts: [part] });
+  expect((await run("kill -TERM $PPID; kill -USR1 $PPID; echo $ADAPTED")).stdout).toBe("yes\n");
+  const waiting = await start("echo before; read line; kill -KILL $PPID; sleep 1000");
+  await once(waiting.stdout, "readable");
+  waiting.stdin.write("\n");
+  expect(await waiting.ended).toEqual({ exitCode: null, signal: "SIGKILL" });
+  expect(await text(waiting.stdout)).toBe("before\n");
+  expect(await sandbox.processes()).toEqual([]);
+  expect((await run("echo again")).stdout).toBe("again\n");
+  await sandbox.close();
+  expect(part.calls).toEqual(["open", "close", "open", "close"]);
+  expect(warnings).toEqual([expect.stringContaining("sandbox ended unexpectedly")]);
+});
+
+test("two sandboxes listen on the same port, and pass connections out", async () => {
+  const script = `node -e 'Promise.all([1, 2, 3].map(async () => (await fetch("http://127.0.0.1:4000")).text())).then((all) => console.log(all.map((one) => one.slice(-5) + one.length).join()))'`;
+  const answers = ["alpha", "gamma"].map(async (name) => {
+    const server = createServer((_, response) => response.setHeader("connection", "close").end(name.repeat(200_000)));
+    const { run } = await testSandbox({ parts: [recorder((open) => open.listen(4000, (socket) => server.emit("connection", socket)))] });
+    expect((await run(script)).stdout.trim().split(",")).toEqual(Array(3).fill(`${name}1000000`));
+  });
+  await Promise.all(answers);
+});
+
+test("a sandbox that cannot be opened runs nothing, and only the log has the cause", async () => {
+  const launcher = { kind: "command", words: ["sh", "-c", "echo no room in {workspace} >&2; exit 1"] } as const;
+  const { run, workspace, warnings } = await testSandbox({ parts: [], isolation: { launcher } });
+  await expect(run("true")).rejects.toMatchObject({ isSafe: true, message: expect.not.stringContaining(workspace) });
+  expect(warnings).toEqual([expect.stringContaining(`no room in ${workspace}`)]);
+
+  const missing = await testSandbox({ parts: [], isolation: { launcher: { kind: "bubblewrap", program: "/missing" } } });
+  await expect(missing.run("true")).rejects.toBeInstanceOf(AgentError);
+
+  const error = new AgentError({ code: "AGENT_UNAVAILABLE", message: "No proxy." });
+  const part = recorder(() => Promise.reject(error));
+  const failing = await testSandbox({ parts: [part] });
+  await expect(failing.run("true")).rejects.toBe(error);
+  await failing.sandbox.close();
+  expect(part.calls).toEqual(["open", "close"]);
+});
+
+test("closing a sandbox cancels its opening", async () => {
+  const { sandbox, run, warnings } = await testSandbox({ parts: [] });
+  const cancelled = expect(run("true")).rejects.toThrow("sandbox has ended");
+  await sandbox.close();
+  await cancelled;
+  expect(warnings).toEqual([]);
+});

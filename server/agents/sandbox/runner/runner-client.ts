@@ -1,0 +1,103 @@
+import type { Duplex } from "node:stream";
+import { waitAtMost } from "../../../../packages/async/timeout.ts";
+import type { Command, ExitStatus, RunningProcess } from "../../process/process-group.ts";
+import type { SandboxProcess } from "../../process/sandbox.ts";
+import type { Parser, RunnerConnection } from "./runner-connection.ts";
+import { exitStatusOf, portOf, processesOf, processIdOf } from "./runner-replies.ts";
+import { RunnerStream } from "./runner-stream.ts";
+
+/** Time in ms for the first reply, which includes the start of a container, and for later ones. */
+const HELLO_MS = 60_000;
+const REPLY_MS = 10_000;
+/** Open connections to one port. Further ones wait. */
+const MAX_CONNECTIONS = 256;
+const KILLED: ExitStatus = { exitCode: null, signal: "SIGKILL" };
+
+/** Requests to `runner.mjs`. They reject with an `AgentError` if the sandbox ends. */
+export class RunnerClient {
+  readonly #connection: RunnerConnection;
+  readonly #stopped: () => Promise<void>;
+  readonly #replyMs: number;
+  #started = 0;
+
+  /** @param stopped resolves when the processes of the sandbox have exited, after the connection has closed */
+  constructor(connection: RunnerConnection, stopped: () => Promise<void>, replyMs = REPLY_MS) {
+    this.#connection = connection;
+    this.#stopped = stopped;
+    this.#replyMs = replyMs;
+  }
+
+  /** Waits until the runner has started. */
+  async hello(id: string): Promise<void> {
+    await this.#call("hello", { id }, Object, HELLO_MS);
+  }
+
+  /** @throws NodeJS.ErrnoException if the program cannot be started */
+  async start(command: Command): Promise<RunningProcess> {
+    const connection = this.#connection;
+    const key = String(++this.#started);
+    // The pipes come first, so that they exist before the program writes.
+    const pipe = (name: string) => new RunnerStream(connection.request(`/pipe/${key}/${name}`));
+    const [stdin, stdout, stderr] = [pipe("stdin").resume(), pipe("stdout").end(), pipe("stderr").end()];
+    const stream = connection.request(`/start/${key}`, command);
+    const headers = await connection.within(this.#replyMs, connection.response(stream)).catch((error: unknown) => {
+      for (const unused of [stdin, stdout, stderr]) unused.destroy();
+      throw error;
+    });
+    const pid = processIdOf(headers);
+    if (pid === null) throw connection.close("its runner has sent an invalid reply");
+
+    const ended = connection.reply(stream, exitStatusOf).catch(() => this.#stopped().then(() => KILLED));
+    const send = (signal: NodeJS.Signals) => this.#call("kill", { key, signal }, Object).catch(() => undefined);
+    const kill = async () => {
+      await connection.within(this.#replyMs, Promise.all([send("SIGKILL"), ended]));
+    };
+    const end = async (graceMs: number) => {
+      void send("SIGTERM");
+      if ((await waitAtMost(ended, graceMs)) === undefined) await kill();
+    };
+    return { pid, stdin, stdout, stderr, ended, end, kill };
+  }
+
+  processes(variable?: string): Promise<SandboxProcess[]> {
+    return this.#call("processes", { variable }, processesOf);
+  }
+
+  async signal(ids: readonly number[], signal: NodeJS.Signals): Promise<void> {
+    await this.#call("signal", { ids, signal }, Object);
+  }
+
+  /** See `OpenSandbox`. @throws NodeJS.ErrnoException if the port is not available */
+  async listen(wanted: number, accept: (connection: Duplex) => void): Promise<number> {
+    const port = await this.#call("listen", { port: wanted }, portOf);
+    this.#accept(port, accept).catch(() => this.#connection.close("a connection could not be accepted"));
+    return port;
+  }
+
+  /** Keeps one request open, which the runner answers with the next connection. So it cannot open more than were asked for. */
+  async #accept(port: number, accept: (connection: Duplex) => void): Promise<void> {
+    let open = 0;
+    let freed = Promise.withResolvers<void>();
+    for (;;) {
+      const stream = this.#connection.request(`/accept/${port}`);
+      await this.#connection.response(stream);
+      const connection = new RunnerStream(stream);
+      open++;
+      connection.once("close", () => {
+        open--;
+        freed.resolve();
+      });
+      accept(connection);
+      if (open < MAX_CONNECTIONS) continue;
+      freed = Promise.withResolvers();
+      await freed.promise;
+    }
+  }
+
+  async #call<T>(name: string, body: object, parse: Parser<T>, ms = this.#replyMs): Promise<T> {
+    const connection = this.#connection;
+    const stream = connection.request(`/${name}`, body);
+    const reply = connection.response(stream).then(() => connection.reply(stream, parse));
+    return connection.within(ms, reply);
+  }
+}

@@ -1,0 +1,240 @@
+/*
+ * The first program of a sandbox. It serves HTTP/2 on its standard input and output, and exits when its input ends. `RunnerClient` is the
+ * other side. One file of plain JavaScript, because it runs without the gateway's files, and stripping types would double its memory.
+ */
+
+// `import` would also load every lazy part of these modules.
+const { spawn } = process.getBuiltinModule("node:child_process");
+const { readdirSync, readFileSync } = process.getBuiltinModule("node:fs");
+const { performServerHandshake } = process.getBuiltinModule("node:http2");
+const { createServer } = process.getBuiltinModule("node:net");
+const { Duplex } = process.getBuiltinModule("node:stream");
+
+/** @typedef {import("node:http2").ServerHttp2Stream} Stream */
+
+/** Variable by which processes are found that have outlived their parent. */
+const MARKER = "DIMINUENDO_SANDBOX";
+/** Interval in ms and maximum number of checks whether processes have exited. */
+const CHECK_MS = 5;
+const CHECKS = 100;
+/** Maximum time in ms for which the exit of a program waits for the end of its output. */
+const OUTPUT_MS = 50;
+
+let sandboxId = "";
+/** @type {Map<string, Stream>} Streams for programs that have not started yet, by path. */
+const pipes = new Map();
+/** @type {Map<string, number>} Process IDs of the running programs, by the key that the client has chosen. */
+const programs = new Map();
+/** @type {Map<string, { sockets: import("node:net").Socket[], streams: Stream[] }>} Connections and requests that wait for each other, by port. */
+const listeners = new Map();
+
+/** Requests with a JSON body and a JSON response. */
+const CALLS = {
+  /** @param {{ id: string }} request */
+  hello({ id }) {
+    sandboxId = id;
+    // The client finds the process by this title. It also keeps `pkill node` from ending the sandbox.
+    process.title = `sandbox ${id}`;
+    return {};
+  },
+
+  /** @param {{ key: string, signal: string }} request */
+  kill({ key, signal }) {
+    if (programs.has(key)) send(-programs.get(key), signal);
+    return {};
+  },
+
+  /** @param {{ ids: number[], signal: string }} request */
+  async signal({ ids, signal }) {
+    for (const id of ids) send(id, signal);
+    await until(() => ids.every((id) => statusOf(id) === null));
+    return {};
+  },
+
+  /** @param {{ variable?: string }} request */
+  processes({ variable }) {
+    const all = ownProcesses();
+    const known = new Set(all.map(({ id }) => id));
+    const started = new Set(programs.values());
+    const processes = all
+      .filter(({ id }) => variable === undefined || environmentOf(id).some((entry) => entry.startsWith(`${variable}=`)))
+      .map(({ id, ancestors }) => ({ id, ancestors, isOrphan: !started.has(id) && !known.has(ancestors[0]) }));
+    return { processes };
+  },
+
+  /** @param {{ port: number }} request */
+  listen({ port }) {
+    const waiting = { sockets: [], streams: [] };
+    const server = createServer({ allowHalfOpen: true, noDelay: true, pauseOnConnect: true }, (socket) => {
+      waiting.sockets.push(socket.on("error", ignore));
+      relay(waiting);
+    });
+    return new Promise((resolve, reject) => {
+      server.on("error", reject).listen(port, "127.0.0.1", () => {
+        listeners.set(String(server.address().port), waiting);
+        resolve({ port: server.address().port });
+      });
+    });
+  },
+};
+
+/** @param {Stream} stream @param {string} path */
+async function serve(stream, path) {
+  const [, name, key] = path.split("/");
+  if (name === "pipe") {
+    pipes.set(path, stream);
+    stream.respond();
+  } else if (name === "accept") {
+    listeners.get(key).streams.push(stream);
+    relay(listeners.get(key));
+  } else {
+    const request = await bodyOf(stream);
+    const response = await (name === "start" ? start(stream, key, request) : CALLS[name](request));
+    if (!stream.headersSent) stream.respond();
+    stream.end(JSON.stringify(response));
+  }
+}
+
+/**
+ * Runs a program in its own process group. Responds with its ID at once, and returns its exit status.
+ *
+ * @param {Stream} stream
+ * @param {string} key
+ * @param {import("../../process/process-group.ts").Command} command
+ */
+async function start(stream, key, { command, args, cwd, env, shell }) {
+  const [stdin, stdout, stderr] = ["stdin", "stdout", "stderr"].map((name) => takePipe(`/pipe/${key}/${name}`));
+  const child = spawn(command, args, { cwd, env: { ...env, [MARKER]: sandboxId }, shell, detached: true });
+  const { pid } = child.on("error", ignore);
+  if (pid === undefined) throw await eventOf(child, "error");
+  programs.set(key, pid);
+  stream.respond({ pid });
+
+  stdin.pipe(child.stdin.on("error", ignore).on("close", () => stdin.destroy()));
+  stdin.on("close", () => child.stdin.end());
+  forward(child.stdout, stdout);
+  forward(child.stderr, stderr);
+
+  const closed = eventOf(child, "close");
+  await eventOf(child, "exit");
+  programs.delete(key);
+  send(-pid, "SIGKILL");
+  // A zombie process still accepts signals.
+  await until(() => !send(-pid, 0) || !processTable().some(({ group }) => group === pid));
+  await Promise.race([closed, delay(OUTPUT_MS)]);
+  return { exitCode: child.exitCode, signal: child.signalCode };
+}
+
+/** @param {string} path */
+function takePipe(path) {
+  const stream = pipes.get(path);
+  pipes.delete(path);
+  return stream;
+}
+
+/** @param {import("node:stream").Readable} output @param {Stream} stream */
+function forward(output, stream) {
+  output.on("error", () => stream.end()).pipe(stream);
+  stream.on("close", () => output.destroy()).resume();
+}
+
+/** Joins the next connection of a listener with the next request for one. */
+function relay({ sockets, streams }) {
+  if (sockets.length === 0 || streams.length === 0) return;
+  const [socket, stream] = [sockets.shift(), streams.shift()];
+  stream.respond();
+  socket.pipe(stream).pipe(socket);
+  stream.on("close", () => socket.destroySoon());
+  socket.on("close", (hadError) => (hadError ? stream.destroy() : stream.resume().end()));
+}
+
+/** Lists the running programs and their descendants. A launcher may leave other processes visible. */
+function ownProcesses() {
+  const parents = new Map(processTable().map(({ id, parent }) => [id, parent]));
+  const all = [...parents.keys()].map((id) => {
+    const ancestors = new Set();
+    for (let next = parents.get(id); next > 0 && !ancestors.has(next); next = parents.get(next)) ancestors.add(next);
+    return { id, ancestors: [...ancestors] };
+  });
+  return all.filter(({ id, ancestors }) => ancestors.includes(process.pid) || environmentOf(id).includes(`${MARKER}=${sandboxId}`));
+}
+
+function processTable() {
+  const names = attempt(() => readdirSync("/proc"), []);
+  return names.flatMap((name) => (/^\d+$/.test(name) ? (statusOf(Number(name)) ?? []) : []));
+}
+
+/** Returns null if the process has exited. @param {number} id */
+function statusOf(id) {
+  const stat = attempt(() => readFileSync(`/proc/${id}/stat`, "utf8"), "");
+  const [state, parent, group] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
+  return group === undefined || state === "Z" ? null : { id, parent: Number(parent), group: Number(group) };
+}
+
+/** @param {number} id */
+function environmentOf(id) {
+  return attempt(() => readFileSync(`/proc/${id}/environ`, "utf8").split("\0"), []);
+}
+
+/** Returns false if there is no such process. @param {number} id @param {string | 0} signal */
+function send(id, signal) {
+  return attempt(() => process.kill(id, signal), false);
+}
+
+/** @template T @param {() => T} work @param {T} fallback */
+function attempt(work, fallback) {
+  try {
+    return work();
+  } catch {
+    return fallback;
+  }
+}
+
+/** @param {Stream} stream */
+async function bodyOf(stream) {
+  const chunks = [];
+  stream.on("data", (chunk) => chunks.push(chunk));
+  await eventOf(stream, "end");
+  return JSON.parse(Buffer.concat(chunks).toString());
+}
+
+/** @param {() => boolean} isDone */
+async function until(isDone) {
+  for (let check = 0; check < CHECKS && !isDone(); check++) await delay(CHECK_MS);
+}
+
+/** @param {import("node:events").EventEmitter} emitter @param {string} name */
+function eventOf(emitter, name) {
+  return new Promise((resolve) => emitter.once(name, resolve));
+}
+
+/** @param {number} ms */
+function delay(ms) {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}
+
+function ignore() {
+  // The other side sees that the stream has closed.
+}
+
+const session = performServerHandshake(Duplex.from({ readable: process.stdin, writable: process.stdout }), {
+  // The client is trusted.
+  maxSessionMemory: 4096,
+  streamResetBurst: 1e9,
+  streamResetRate: 1e9,
+});
+session.setLocalWindowSize(16 * 1024 * 1024);
+session.on("stream", (stream, headers) => {
+  serve(stream.on("error", ignore), headers[":path"]).catch((error) => {
+    attempt(() => stream.respond({ code: error.code ?? "EINVAL" }, { endStream: true }), undefined);
+  });
+});
+session.on("error", ignore).on("close", () => process.exit());
+process.stdin.on("end", () => process.exit());
+// Signals that a command sends to all processes. SIGUSR1 would start the debugger.
+for (const signal of ["SIGHUP", "SIGINT", "SIGTERM", "SIGUSR1", "SIGUSR2"]) process.on(signal, ignore);
+// Not every launcher ends the other processes with this one.
+process.on("exit", () => {
+  for (const id of programs.values()) send(-id, "SIGKILL");
+  for (const { id } of ownProcesses()) send(id, "SIGKILL");
+});

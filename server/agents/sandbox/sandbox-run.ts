@@ -1,0 +1,122 @@
+import { randomBytes } from "node:crypto";
+import { mkdir, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { AgentConfig } from "../../../generated/gateway/types.ts";
+import type { Isolation, PrivateHome } from "../process/isolation.ts";
+import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
+import { LaunchedRunner } from "./launchers/launched-runner.ts";
+import { RunnerClient } from "./runner/runner-client.ts";
+import { RunnerConnection, sandboxEnded } from "./runner/runner-connection.ts";
+import type { OpenSandbox, SandboxPart } from "./sandbox-part.ts";
+
+export interface RunnerSandboxOptions extends Pick<AgentContext, "workspace" | "warn"> {
+  readonly isolation: Isolation;
+  readonly entry: AgentConfig | undefined;
+  /** Without it, the home folder is empty and temporary. */
+  readonly home: PrivateHome | undefined;
+  /** Opened and asked to adapt commands in this order, and closed in reverse. */
+  readonly parts: readonly SandboxPart[];
+}
+
+/** Failure to open a sandbox. */
+export class SandboxOpenError extends AgentError {
+  /** The launcher's own message, for the operator. It may contain paths. */
+  readonly detail: string;
+
+  constructor(detail: string) {
+    const message = "The session's sandbox could not be started. The operator finds the cause in the gateway's log.";
+    super({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
+    this.detail = detail;
+  }
+}
+
+/** A sandbox from its opening to its end. */
+export class SandboxRun {
+  /** Resolves when programs can start. Rejects with an `AgentError`. */
+  readonly opened: Promise<{ readonly runner: RunnerClient; readonly home: string }>;
+  /** Resolves when the processes have exited and the parts are closed. */
+  readonly ended: Promise<void>;
+  readonly #options: RunnerSandboxOptions;
+  readonly #openParts: SandboxPart[] = [];
+  #launched: LaunchedRunner | undefined;
+  #connection: RunnerConnection | undefined;
+  #scratch: Promise<string> | undefined;
+  #killed: Promise<void> | undefined;
+  #isClosed = false;
+
+  /** @param previous end of the run before this one, which has used the same parts */
+  constructor(options: RunnerSandboxOptions, previous: Promise<void> | undefined) {
+    this.#options = options;
+    this.opened = this.#open(previous);
+    this.ended = this.#finish();
+  }
+
+  get isEnding(): boolean {
+    return this.#isClosed || this.#connection?.isClosed === true;
+  }
+
+  /** Kills every process. Does not wait for the parts, so that they can call it. */
+  async kill(): Promise<void> {
+    this.#isClosed = true;
+    await this.#killProcesses();
+  }
+
+  async #open(previous: Promise<void> | undefined): SandboxRun["opened"] {
+    try {
+      await previous;
+      const { runner, home, launched } = await this.#launch();
+      const sandbox: OpenSandbox = { pid: launched.pid, listen: (port, accept) => runner.listen(port, accept), kill: () => this.kill() };
+      for (const part of this.#options.parts) {
+        this.#openParts.unshift(part);
+        await part.open(sandbox);
+      }
+      return { runner, home };
+    } catch (error) {
+      const [wasClosed, hasRunner] = [this.#isClosed, this.#connection?.isClosed === false];
+      await this.kill();
+      if (wasClosed) throw sandboxEnded();
+      if (hasRunner && error instanceof AgentError) throw error;
+      const detail = this.#launched?.output || (error instanceof AgentError ? await this.#connection?.closed : undefined) || String(error);
+      this.#options.warn("sandbox failed to start", { detail });
+      throw new SandboxOpenError(detail);
+    }
+  }
+
+  async #launch(): Promise<{ runner: RunnerClient; home: string; launched: LaunchedRunner }> {
+    const scratch = () => (this.#scratch ??= mkdtemp(join(tmpdir(), "diminuendo-sandbox-")));
+    const home = this.#options.home ?? { path: join(await scratch(), "home"), mounts: [] };
+    if (this.#options.home === undefined) await mkdir(home.path);
+    const id = randomBytes(6).toString("hex");
+    const launched = await LaunchedRunner.start({ ...this.#options, id, home, scratch });
+    const connection = new RunnerConnection(launched.launcher);
+    this.#launched = launched;
+    this.#connection = connection;
+    void launched.launcher.ended.then(() => connection.close("its launcher has exited"));
+    if (this.#isClosed) throw sandboxEnded();
+    const runner = new RunnerClient(connection, () => this.#killProcesses());
+    await runner.hello(id);
+    await launched.locate();
+    return { runner, home: home.path, launched };
+  }
+
+  async #killProcesses(): Promise<void> {
+    this.#connection?.close("it was closed");
+    this.#killed ??= this.#launched?.kill();
+    await this.#killed;
+  }
+
+  async #finish(): Promise<void> {
+    const { warn } = this.#options;
+    const reason = await this.opened.then(
+      () => this.#connection?.closed,
+      () => undefined,
+    );
+    const isUnexpected = !this.#isClosed;
+    await this.kill();
+    if (isUnexpected) warn("sandbox ended unexpectedly", { reason, detail: this.#launched?.output });
+    const failed = (error: unknown) => warn("sandbox cleanup failed", { detail: String(error) });
+    for (const part of this.#openParts) await part.close().catch(failed);
+    await this.#scratch?.then((folder) => rm(folder, { recursive: true, force: true })).catch(failed);
+  }
+}
