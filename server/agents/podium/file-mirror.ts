@@ -4,7 +4,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { IgnoredFolders } from "../../files/workspace/ignored-folders.ts";
 import { listPresentFiles } from "../../files/workspace/present-files.ts";
 import { removeFromWorkspace, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
-import { normalizePath, nullIfMissing, openInside } from "../../files/workspace/workspace-path.ts";
+import { normalizePath, nullIfMissing, readInside } from "../../files/workspace/workspace-path.ts";
 import type { PodiumClient, RemoteFile } from "./podium-client.ts";
 
 /** Content of a file that is equal in both workspaces. */
@@ -123,14 +123,8 @@ export class FileMirror {
   }
 
   /** Reads a file of the session's workspace. Returns null if that is impossible, or the file is too large. */
-  async #read(path: string): Promise<Buffer | null> {
-    const file = await insideOrNull(() => openInside(this.#options.workspace, path));
-    if (file === null) return null;
-    try {
-      return (await file.stat()).size > LIMITS.iterationBytes ? null : await file.readFile();
-    } finally {
-      await file.close();
-    }
+  #read(path: string): Promise<Buffer | null> {
+    return insideOrNull(() => readInside(this.#options.workspace, path, LIMITS.iterationBytes));
   }
 
   /** Returns false if the path leads out of the workspace, or a folder is in its place. */

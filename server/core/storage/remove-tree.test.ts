@@ -58,6 +58,16 @@ test("removes folders nested deeper than a path can express", async () => {
   expect(await readdir(folder)).toEqual([]);
 });
 
+test.runIf(process.platform === "linux")("removes files and folders whose names are not UTF-8", async () => {
+  const folder = await temporaryFolder();
+  const inner = Buffer.concat([Buffer.from(join(folder, "root", "name")), Buffer.of(0xff)]);
+  await mkdir(join(folder, "root"));
+  await mkdir(inner);
+  await writeFile(Buffer.concat([inner, Buffer.from("/\xfe", "latin1")]), "");
+  await removeTree(join(folder, "root"));
+  expect(await readdir(folder)).toEqual([]);
+});
+
 test("removes folders without read and write permission", async () => {
   const folder = await temporaryFolder();
   const root = join(folder, "root");

@@ -16,7 +16,7 @@ test("without descriptor paths, a folder is found by its real path, and a link t
   await symlink("real", link);
   await expect(OpenFolder.openUnlessLink(link)).rejects.toMatchObject({ code: "ENOTDIR" });
   expect(() => OpenFolder.openUnlessLinkSync(link)).toThrow("ENOTDIR");
-  const folder = await OpenFolder.open(link);
+  const folder = await OpenFolder.openUnlessLink(`${link}/.`);
   expect(folder.entry("file")).toBe(join(real, "file"));
   folder.assertInPlace();
   await rename(real, join(base, "moved"));

@@ -1,6 +1,6 @@
 import { closeSync, constants, existsSync, lstatSync, open, openSync, readlinkSync, realpathSync, type Stats } from "node:fs";
 import { lstat, realpath } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 
 const DESCRIPTORS = "/proc/self/fd";
@@ -25,11 +25,6 @@ export class OpenFolder {
   private constructor(path: string, descriptor: number | null) {
     this.path = path;
     this.#descriptor = descriptor;
-  }
-
-  /** Opens a folder, following all links. The caller has to check `path`. Fails like `open`, with ENOTDIR for a file. */
-  static async open(path: string): Promise<OpenFolder> {
-    return HAS_DESCRIPTORS ? OpenFolder.#held(await openDescriptor(path, FLAGS)) : OpenFolder.openUnlessLink(await realpath(path));
   }
 
   /** Opens a folder. Fails with ENOTDIR if the last name of the path is a link. */
@@ -72,16 +67,16 @@ export class OpenFolder {
 
   /** Opens a folder in this one. Fails with ENOTDIR if it is a link. */
   async child(name: string): Promise<OpenFolder> {
-    return this.#ownChild(name, await OpenFolder.openUnlessLink(this.entry(name)));
+    return this.#ownChild(await OpenFolder.openUnlessLink(this.entry(name)));
   }
 
   /** Like `child`, for worker threads. */
   childSync(name: string): OpenFolder {
-    return this.#ownChild(name, OpenFolder.openUnlessLinkSync(this.entry(name)));
+    return this.#ownChild(OpenFolder.openUnlessLinkSync(this.entry(name)));
   }
 
-  #ownChild(name: string, child: OpenFolder): OpenFolder {
-    if (this.#descriptor === null && child.path !== this.entry(name)) throw notFolder();
+  #ownChild(child: OpenFolder): OpenFolder {
+    if (this.#descriptor === null && dirname(child.path) !== this.path) throw notFolder();
     return child;
   }
 
@@ -114,6 +109,6 @@ export class OpenFolder {
   }
 }
 
-function notFolder(): NodeJS.ErrnoException {
+export function notFolder(): NodeJS.ErrnoException {
   return Object.assign(new Error("ENOTDIR: not a directory"), { code: "ENOTDIR", syscall: "open" });
 }

@@ -1,8 +1,10 @@
 import { createHash } from "node:crypto";
 import { dirname } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { type PlacedSkill, readPlacedSkills, writePlacedSkills } from "../../files/workspace/placed-skills.ts";
+import { hashOf as hashOfFile, openContent } from "../../files/workspace/version-blobs.ts";
 import { removeFromWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { openInside, resolveInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { readPacked } from "./archive.ts";
@@ -109,8 +111,10 @@ async function realFolder(workspace: string, folder: string): Promise<string> {
 
 async function excludeFromGit(workspace: string, folders: readonly string[]): Promise<void> {
   if (!(await statWorkspaceEntry(workspace, ".git"))?.isDirectory()) return;
+  const file = await openInside(workspace, EXCLUDE);
+  if (file !== null && file.size > LIMITS.fileBytes) return file.close();
   // Keep the bytes of the other lines, whatever their encoding is.
-  const text = (await contentOf(workspace, EXCLUDE))?.toString("latin1") ?? "";
+  const text = (await file?.read(LIMITS.fileBytes))?.toString("latin1") ?? "";
   const changed = withExclusions(
     text,
     folders.map((folder) => Buffer.from(folder).toString("latin1")),
@@ -120,18 +124,8 @@ async function excludeFromGit(workspace: string, folders: readonly string[]): Pr
 
 /** Returns the hash of a file of the workspace; null if it does not exist. */
 async function hashOf(workspace: string, path: string): Promise<string | null> {
-  const content = await contentOf(workspace, path);
-  return content === null ? null : sha256(content);
-}
-
-async function contentOf(workspace: string, path: string): Promise<Buffer | null> {
-  const file = await openInside(workspace, path);
-  if (file === null) return null;
-  try {
-    return await file.readFile();
-  } finally {
-    await file.close();
-  }
+  const file = await openContent(workspace, path);
+  return file === null ? null : hashOfFile(file);
 }
 
 function sha256(content: Uint8Array): string {

@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { replaceFile } from "../../core/util/replace-file.ts";
+import type { OpenFile } from "./open-file.ts";
 import type { Content } from "./version-blobs.ts";
 import { nullIfMissing } from "./workspace-path.ts";
 
@@ -28,7 +29,7 @@ export interface PackEntry extends PackedVersion {
 /** Parameters of `BaselinePack.add`. */
 export interface AddOptions {
   /** Opens a file for reading; null if that is impossible. */
-  openFile: (path: string) => Promise<FileHandle | null>;
+  openFile: (path: string) => Promise<OpenFile | null>;
   /** Whether a file still has the content that is known of it. */
   isKnown: (path: string, hash: string) => boolean;
   /** Once aborted, the remaining files are skipped. */
@@ -74,14 +75,19 @@ export class BaselinePack {
       let end = start;
       for (let at = 0; at < paths.length && !stop.aborted; at += CONCURRENCY) {
         const batch = paths.slice(at, at + CONCURRENCY);
-        const contents = await Promise.all(batch.map(async (path) => readSmall(await openFile(path))));
-        for (const [index, path] of batch.entries()) {
-          const content = contents[index] ?? null;
-          if (content === null) continue;
-          if (Buffer.isBuffer(content) && isKnown(path, sha256(content))) continue;
-          const version = await append(pack, end, content, end - start < LIMITS.turnVersionBytes);
-          added.set(path, version);
-          if (version.offset !== null) end += version.size;
+        const contents = await Promise.allSettled(batch.map(async (path) => readSmall(await openFile(path))));
+        try {
+          for (const [index, path] of batch.entries()) {
+            const result = contents[index];
+            if (result?.status === "rejected") throw result.reason;
+            const content = result?.value ?? null;
+            if (content === null || (Buffer.isBuffer(content) && isKnown(path, sha256(content)))) continue;
+            const version = await append(pack, end, content, end - start < LIMITS.turnVersionBytes);
+            added.set(path, version);
+            if (version.offset !== null) end += version.size;
+          }
+        } finally {
+          for (const result of contents) if (result.status === "fulfilled" && !Buffer.isBuffer(result.value)) await result.value?.close();
         }
       }
     } finally {
@@ -104,25 +110,16 @@ export class BaselinePack {
 }
 
 /** Reads a small file and closes it. Returns a large one as it is. */
-async function readSmall(file: FileHandle | null): Promise<Buffer | FileHandle | null> {
-  if (file === null) return null;
-  try {
-    if ((await file.stat()).size > WHOLE_BYTES) return file;
-    const bytes = await file.readFile();
-    await file.close();
-    return bytes;
-  } catch (error) {
-    await file.close();
-    throw error;
-  }
+async function readSmall(file: OpenFile | null): Promise<Buffer | OpenFile | null> {
+  return file === null || file.size > WHOLE_BYTES ? file : file.read(WHOLE_BYTES);
 }
 
 /** Writes content to the end of a pack, and closes its file. */
-async function append(pack: FileHandle, end: number, content: Buffer | FileHandle, hasSpace: boolean): Promise<PackedVersion> {
-  const isStored = hasSpace && (Buffer.isBuffer(content) || (await content.stat()).size <= LIMITS.iterationBytes);
+async function append(pack: FileHandle, end: number, content: Buffer | OpenFile, hasSpace: boolean): Promise<PackedVersion> {
+  const isStored = hasSpace && (Buffer.isBuffer(content) || content.size <= LIMITS.iterationBytes);
   const hash = createHash("sha256");
   let size = 0;
-  for await (const chunk of Buffer.isBuffer(content) ? [content] : content.createReadStream({ start: 0 })) {
+  for await (const chunk of Buffer.isBuffer(content) ? [content] : content.pieces()) {
     hash.update(chunk);
     size += chunk.length;
     if (isStored) await pack.appendFile(chunk);

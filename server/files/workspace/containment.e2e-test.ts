@@ -11,7 +11,15 @@ import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { IgnoredFolders } from "./ignored-folders.ts";
 import { listPresentFiles } from "./present-files.ts";
 import { startSwapper } from "./testing/swapper.ts";
-import { copyToWorkspace, listFolder, moveToWorkspace, readWorkspaceFile, removeFromWorkspace, writeWorkspaceFile } from "./workspace.ts";
+import {
+  copyToWorkspace,
+  listFolder,
+  moveToWorkspace,
+  readWorkspaceFile,
+  removeFromWorkspace,
+  removeTreeInside,
+  writeWorkspaceFile,
+} from "./workspace.ts";
 
 const ROUNDS = Number(process.env["ROUNDS"] ?? 150);
 /** The folder that is exchanged with a link. */
@@ -61,6 +69,10 @@ const OPERATIONS: Record<string, (workspace: string, base: string, round: number
     await removeFromWorkspace(workspace, `${FOLDER}/inner/file`, "file", "all");
     await removeFromWorkspace(workspace, `${FOLDER}/inner/empty`, "folder", "folders");
     await writeWorkspaceFile(workspace, `${FOLDER}/inner/file`, "written");
+  },
+  async "deleting a tree"(workspace) {
+    await removeTreeInside(workspace, `${FOLDER}/inner`);
+    await writeWorkspaceFile(workspace, `${FOLDER}/inner/empty/file`, "written");
   },
   attaching: (workspace, _base, round) =>
     storeAttachment({ name: `${round}.txt`, mimeType: "text/plain", data: "" }, workspace, { wroteFile: async () => undefined }),

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Layout } from "../../core/storage/layout.ts";
 import { BaselinePack } from "./baseline-pack.ts";
 import { isUnreported } from "./known-file.ts";
-import { statWorkspaceEntry, writeWorkspaceFile } from "./workspace.ts";
+import { PERMISSIONS, statWorkspaceEntry, writeWorkspaceFile } from "./workspace.ts";
 import { nullIfMissing } from "./workspace-path.ts";
 
 const EXECUTABLE = 0o100;
@@ -38,5 +38,5 @@ export async function copyBaseline(
 /** Returns the mode of a workspace file if it is executable, for a copy of it. */
 export async function executableMode(workspace: string, path: string): Promise<number | undefined> {
   const original = await statWorkspaceEntry(workspace, path);
-  return original?.isFile() && (original.mode & EXECUTABLE) !== 0 ? original.mode : undefined;
+  return original?.isFile() && (original.mode & EXECUTABLE) !== 0 ? original.mode & PERMISSIONS : undefined;
 }

@@ -11,9 +11,9 @@ import { forget, isNewest, isUnreported, type KnownFile, nextUnreported, restore
 import { readPlacedSkills } from "./placed-skills.ts";
 import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, unlistedReason } from "./present-files.ts";
 import { type RestoreOptions, type RestoreTarget, StagedRestore } from "./staged-restore.ts";
-import { hashOf, VersionBlobs } from "./version-blobs.ts";
+import { hashOf, openContent, VersionBlobs } from "./version-blobs.ts";
 import { fileContents, statWorkspaceEntry } from "./workspace.ts";
-import { normalizePath, nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "./workspace-path.ts";
+import { normalizePath, nullIfMissing, resolveInside, withEntry } from "./workspace-path.ts";
 
 /** A file changed by a turn: the event `file_changed` without its turn. */
 export type FileChange = Omit<LogBody<FileChanged>, "type" | "turnId">;
@@ -171,7 +171,7 @@ export class FileVersions {
       const listing = await this.#list();
       const paths: string[] = [];
       for (const [path] of changedFiles(listing, known)) {
-        const file = await openInside(this.#workspace, path).catch(nullIfOutside);
+        const file = await openContent(this.#workspace, path);
         if (file !== null && !isNewest(known.get(path), await hashOf(file))) paths.push(path);
       }
       for (const [path, file] of known) if (!file.deleted && (await this.#isDeleted(path, listing))) paths.push(path);
@@ -253,7 +253,7 @@ export class FileVersions {
     const added = await this.#pack.add(
       files.map(([path]) => path),
       {
-        openFile: (path) => openInside(this.#workspace, path).catch(nullIfOutside),
+        openFile: (path) => openContent(this.#workspace, path),
         isKnown: (path, hash) => isNewest(known.get(path), hash),
         stop,
       },
@@ -290,7 +290,7 @@ export class FileVersions {
     const files = await this.#knownFiles();
     const known = files.get(path);
     const { stamp } = found;
-    const file = await openInside(this.#workspace, path).catch(nullIfOutside);
+    const file = await openContent(this.#workspace, path);
     if (file === null) {
       // The file may also have been deleted, or replaced by a link that leads out of the workspace.
       return !state?.isUntouched(found) && (await statWorkspaceEntry(this.#workspace, path))?.isFile() ? "unreadable" : null;
@@ -317,7 +317,7 @@ export class FileVersions {
 
   /** Stores the content that a restore would destroy, such as an edit by hand after the last turn. Returns null if there is none. */
   async #keepUnrecorded({ path, hash }: RestoreTarget, last: KnownFile | undefined): Promise<FileChange["baseline"] | null> {
-    const file = await openInside(this.#workspace, path, { follows: "none" }).catch(nullIfOutside);
+    const file = await openContent(this.#workspace, path, { follows: "none" });
     if (file === null) return null;
     const kept = await this.#blobs.keep(file, last?.deleted ? undefined : last?.hash);
     return kept.hash === hash || isNewest(last, kept.hash) ? null : kept;

@@ -71,11 +71,5 @@ export class IgnoredFolders {
 /** Reads a `.gitignore` of a workspace; null if it is missing or unreadable, or links out of the workspace. */
 export async function readRules(workspace: string, path: string): Promise<Buffer | null> {
   const file = await openInside(workspace, path).catch(() => null);
-  if (file === null) return null;
-  try {
-    const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(RULES_BYTES) });
-    return buffer.subarray(0, bytesRead);
-  } finally {
-    await file.close();
-  }
+  return file?.read(RULES_BYTES) ?? null;
 }

@@ -11,6 +11,8 @@ import { isWithin, nullIfMissing, withFolder } from "./workspace-path.ts";
 const TIME_STEP_MS = 2000;
 /** Number of files whose metadata is read concurrently. */
 const CONCURRENCY = 16;
+/** Maximum number of folders that are listed. Empty ones do not count towards `workspaceFiles`. */
+const MAX_FOLDERS = 2 * LIMITS.workspaceFiles;
 /** Maximum length of an absolute path on Linux, in bytes. Through an open folder, longer ones can be reached. */
 const PATH_BYTES = 4095;
 
@@ -43,7 +45,7 @@ export type UnlistedReason = "excluded" | "special" | "unreadable";
 export interface PresentFiles {
   readonly present: Map<string, PresentFile>;
   readonly unlisted: Map<string, UnlistedReason>;
-  /** False if there are more than `workspaceFiles`. */
+  /** False if there are more than `workspaceFiles`, or too many folders. */
   isWhole: boolean;
 }
 
@@ -92,7 +94,11 @@ async function addFolder(listing: PresentFiles, folder: OpenFolder, at: string, 
     else if (child.isFile()) files.push(child.name);
     else if (!child.isDirectory()) unlisted.set(path, "special");
     else if (await ignored.has(path)) unlisted.set(path, "excluded");
-    else folders.push(path);
+    else if (folders.length < MAX_FOLDERS) folders.push(path);
+    else {
+      listing.isWhole = false;
+      unlisted.set(at, "excluded");
+    }
   }
   const room = LIMITS.workspaceFiles - present.size;
   if (files.length > room) listing.isWhole = false;

@@ -120,7 +120,7 @@ async function stageWorkspaceFile(workspace: string, path: string, staged: strin
   await rm(staged, { force: true });
   const file = await openInside(workspace, path, { follows: "none" });
   if (file === null) throw new GatewayError("FILE_NOT_FOUND", "A file was removed while it was being restored. Try again.");
-  await pipeline(file.createReadStream(), createWriteStream(staged, { flags: "wx" }));
+  await pipeline(file.pieces(), createWriteStream(staged, { flags: "wx" })).finally(() => file.close());
 }
 
 async function removeObstacle(workspace: string, path: string): Promise<void> {

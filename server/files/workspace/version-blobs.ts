@@ -1,11 +1,12 @@
 import { createHash, randomUUID } from "node:crypto";
 import { createWriteStream } from "node:fs";
-import { type FileHandle, mkdir, rename, rm, stat, writeFile } from "node:fs/promises";
+import { mkdir, rename, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Layout } from "../../core/storage/layout.ts";
-import { nullIfMissing } from "./workspace-path.ts";
+import type { OpenFile } from "./open-file.ts";
+import { type EntryOptions, nullIfMissing, nullIfOutside, openInside } from "./workspace-path.ts";
 
 /** Maximum size of a file that is read into memory, in bytes. Larger ones are streamed. */
 const WHOLE_BYTES = 256 * 1024;
@@ -16,10 +17,18 @@ export interface Content {
   hash: string;
 }
 
+/** Opens a workspace file in order to read all of it. Returns null if it is missing, outside, unreadable, or too sparse for that. */
+export async function openContent(workspace: string, path: string, options?: Pick<EntryOptions, "follows">): Promise<OpenFile | null> {
+  const file = await openInside(workspace, path, options).catch(nullIfOutside);
+  if (!file?.isTooSparse) return file;
+  await file.close();
+  return null;
+}
+
 /** Returns the hash of the content of an open file, and closes it. */
-export async function hashOf(file: FileHandle): Promise<string> {
+export async function hashOf(file: OpenFile): Promise<string> {
   const hash = createHash("sha256");
-  for await (const chunk of file.createReadStream()) hash.update(chunk);
+  for await (const chunk of file.pieces()) hash.update(chunk);
   return hash.digest("hex");
 }
 
@@ -37,12 +46,9 @@ export class VersionBlobs {
    * Stores the content of an open file, and closes it. If the file exceeds `iterationBytes` or has the known hash, only its size and hash are
    * computed.
    */
-  async keep(file: FileHandle, knownHash?: string): Promise<Content> {
+  async keep(file: OpenFile, knownHash?: string): Promise<Content> {
     try {
-      const { size } = await file.stat();
-      return size <= WHOLE_BYTES
-        ? await this.keepBytes(await file.readFile(), knownHash)
-        : await this.#copy(file, size > LIMITS.iterationBytes, knownHash);
+      return file.size <= WHOLE_BYTES ? await this.keepBytes(await file.read(WHOLE_BYTES), knownHash) : await this.#copy(file, knownHash);
     } finally {
       await file.close();
     }
@@ -60,12 +66,12 @@ export class VersionBlobs {
     return { size: bytes.length, hash };
   }
 
-  async #copy(file: FileHandle, isTooLarge: boolean, knownHash: string | undefined): Promise<Content> {
+  async #copy(file: OpenFile, knownHash: string | undefined): Promise<Content> {
     const hash = createHash("sha256");
     let size = 0;
-    const source = file.createReadStream({ start: 0, autoClose: false });
-    async function* measured(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-      for await (const chunk of chunks) {
+    const isTooLarge = file.size > LIMITS.iterationBytes;
+    async function* measured(): AsyncGenerator<Buffer> {
+      for await (const chunk of file.pieces()) {
         hash.update(chunk);
         size += chunk.length;
         if (!isTooLarge) yield chunk;
@@ -75,7 +81,7 @@ export class VersionBlobs {
     await this.#throughTemporary(async (temporary) => {
       // Create the folder first: a retry could not read the source again.
       await mkdir(dirname(temporary), { recursive: true });
-      await pipeline(source, measured, createWriteStream(temporary, { flags: "wx" }));
+      await pipeline(measured(), createWriteStream(temporary, { flags: "wx" }));
       digest = hash.digest("hex");
       return isTooLarge || digest === knownHash || (await this.#has(digest)) ? null : digest;
     });

@@ -1,13 +1,14 @@
 import { execFileSync } from "node:child_process";
-import { link, mkdir, rename, rm, symlink, writeFile } from "node:fs/promises";
+import { link, mkdir, realpath, rename, rm, symlink, truncate, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
 import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { normalizePath, openInside, relativeToWorkspace, resolveInside } from "./workspace-path.ts";
+import { normalizePath, openInside, readInside, relativeToWorkspace, resolveInside } from "./workspace-path.ts";
 
 const OUTSIDE = expect.objectContaining({ code: "PATH_OUTSIDE_WORKSPACE" });
 
@@ -22,13 +23,7 @@ async function workspaceWithSecret(): Promise<{ workspace: string; secrets: stri
 }
 
 async function contentOf(workspace: string, path: string): Promise<string | null> {
-  const file = await openInside(workspace, path);
-  if (file === null) return null;
-  try {
-    return await file.readFile("utf8");
-  } finally {
-    await file.close();
-  }
+  return (await readInside(workspace, path, 100))?.toString() ?? null;
 }
 
 test.each([
@@ -111,6 +106,41 @@ test("links within the workspace are followed, and links out of it are rejected,
     await expect(openInside(workspace, path), path).rejects.toThrow(OUTSIDE);
     await expect(resolveInside(workspace, path), path).rejects.toThrow(OUTSIDE);
   }
+});
+
+test("a link that passes through another folder is rejected, so that it does not reveal whether that folder exists", async () => {
+  const { workspace, secrets } = await workspaceWithSecret();
+  await mkdir(join(workspace, "folder"));
+  await writeFile(join(workspace, "folder", "file"), "inside");
+  const detours = [`${secrets}/../workspace`, `${secrets}-missing/../workspace`, `/proc/self/root${workspace}`];
+  for (const [index, detour] of detours.entries()) {
+    await symlink(`${detour}/folder`, join(workspace, `link-${index}`));
+    await expect(openInside(workspace, `link-${index}/file`), detour).rejects.toThrow(OUTSIDE);
+  }
+});
+
+test("links may lead upwards, and may name the workspace by its real path or by the path that the operator has given", async () => {
+  const { workspace, secrets } = await workspaceWithSecret();
+  const given = join(secrets, "alias", "workspace");
+  await symlink("..", join(secrets, "alias"));
+  await mkdir(join(workspace, "a", "b"), { recursive: true });
+  await writeFile(join(workspace, "file"), "inside");
+  const targets = ["../..", "../b/../../", "../../../workspace", "./../../a/..", await realpath(workspace), given];
+  for (const [index, target] of targets.entries()) {
+    await symlink(target, join(workspace, "a", "b", `link-${index}`));
+    expect(await contentOf(given, `a/b/link-${index}/file`), target).toBe("inside");
+    expect(await resolveInside(given, `a/b/link-${index}`), target).toBe(await realpath(workspace));
+  }
+});
+
+test("a file that grows after it was opened is read up to its earlier size", async () => {
+  const { workspace } = await workspaceWithSecret();
+  await writeFile(join(workspace, "file"), "small");
+  const [whole, streamed] = [await openInside(workspace, "file"), await openInside(workspace, "file")];
+  await truncate(join(workspace, "file"), 1024 ** 2);
+  expect(String(await whole?.read(Number.POSITIVE_INFINITY))).toBe("small");
+  expect(streamed && (await text(streamed.pieces()))).toBe("small");
+  expect(await readInside(workspace, "file", 100)).toBeNull();
 });
 
 test("a folder whose name starts like that of the workspace is outside", async () => {

@@ -1,24 +1,17 @@
-import { constants, type Stats } from "node:fs";
-import { type FileHandle, lstat, mkdir, open, realpath } from "node:fs/promises";
-import { basename, dirname, isAbsolute, join, posix, relative, sep } from "node:path";
+import { constants } from "node:fs";
+import { open } from "node:fs/promises";
+import { isAbsolute, join, relative, sep } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { OpenFolder } from "../../core/util/open-folder.ts";
+import type { OpenFolder } from "../../core/util/open-folder.ts";
+import { OpenFile } from "./open-file.ts";
+import { nullIfMissing, outside, PathWalk, type WorkspaceEntry } from "./path-walk.ts";
+
+/* These functions, and those of `workspace.ts`, work for every folder that a session's programs can change, such as its home. */
+
+export { isWithin, nullIfMissing } from "./path-walk.ts";
 
 /** Flags for reading an entry of an open folder. Without O_NONBLOCK, opening a named pipe blocks until another process writes to it. */
 export const READ_ENTRY: number = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
-/** Maximum number of times that one operation finds a link in the place of its file. */
-const MAX_LINKS = 8;
-
-/** A name in an open folder of a workspace. */
-export interface WorkspaceEntry {
-  readonly folder: OpenFolder;
-  /** Path for system calls. See `OpenFolder.entry`. */
-  readonly location: string;
-  /** Path relative to the workspace, without links in its folders. */
-  readonly path: string;
-  /** Result of `lstat`; null if nothing has this name. */
-  readonly facts: Stats | null;
-}
 
 /** Parameters of `withEntry`. */
 export interface EntryOptions {
@@ -52,7 +45,7 @@ export function relativeToWorkspace(workspace: string, path: string): string {
 
 /**
  * Opens the folder of a path, and calls a function with the entry in it. Every operation on a workspace goes through this function or
- * `withFolder`: a command may replace any part of a path by a link at any time, so the check applies to the open folder, not to a name.
+ * `withFolder`: a command may replace any part of a path by a link at any time, so each folder is opened from its open parent.
  *
  * @param path a normalized path
  * @returns null if the folder does not exist, or lies behind a link that is not followed
@@ -64,24 +57,19 @@ export async function withEntry<Result>(
   { follows = "all", createsFolders = false }: EntryOptions,
   use: (entry: WorkspaceEntry) => Promise<Result>,
 ): Promise<Result | null> {
-  const root = await rootOf(workspace, createsFolders);
-  if (root === null) return null;
-  for (let at = path, links = 0; links < MAX_LINKS; links++) {
-    const name = posix.basename(at);
-    const folder = await openFolder(root, posix.dirname(at), createsFolders);
-    if (folder === null) return null;
-    try {
-      const real = relativePath(root, join(folder.path, name));
-      if (name === "" || (follows === "none" && real !== path)) return null;
-      const location = folder.entry(name);
-      const facts = await lstat(location).catch(nullIfMissing);
-      if (follows !== "all" || !facts?.isSymbolicLink()) return await use({ folder, location, path: real, facts });
-      at = await targetOf(root, location);
-    } finally {
-      folder.close();
-    }
+  const walk = await PathWalk.begin(workspace, createsFolders);
+  try {
+    const names = namesIn(path);
+    const name = names.pop();
+    if (walk === null || name === undefined || !(await walk.enter(names, follows !== "none", createsFolders))) return null;
+    const entry = await walk.entry(name, follows === "all");
+    if (entry !== null) return await use(entry);
+    // Rejects a link to a folder above the workspace.
+    walk.position();
+    return null;
+  } finally {
+    walk?.close();
   }
-  throw outside();
 }
 
 /**
@@ -95,9 +83,14 @@ export async function withFolder<Result>(
   { createsFolders = false }: Pick<EntryOptions, "createsFolders">,
   use: (folder: OpenFolder, path: string) => Promise<Result>,
 ): Promise<Result | null> {
-  const root = await rootOf(workspace, createsFolders);
-  const folder = root === null ? null : await openFolder(root, path, createsFolders);
-  return root === null || folder === null ? null : folder.use(() => use(folder, relativePath(root, folder.path)));
+  const walk = await PathWalk.begin(workspace, createsFolders);
+  try {
+    if (walk === null || !(await walk.enter(namesIn(path), true, createsFolders))) return null;
+    const position = walk.position();
+    return await use(position.folder, position.path);
+  } finally {
+    walk?.close();
+  }
 }
 
 /**
@@ -106,14 +99,14 @@ export async function withFolder<Result>(
  * @returns null if it does not exist or has another type
  * @throws GatewayError PATH_OUTSIDE_WORKSPACE
  */
-export function openInside(workspace: string, path: string, options: Pick<EntryOptions, "follows"> = {}): Promise<FileHandle | null> {
+export function openInside(workspace: string, path: string, options: Pick<EntryOptions, "follows"> = {}): Promise<OpenFile | null> {
   return withEntry(workspace, path, options, async ({ folder, location, facts }) => {
     const file = facts?.isFile() ? await open(location, READ_ENTRY).catch(nullIfMissing) : null;
     if (file === null) return null;
     try {
       const opened = await file.stat();
       folder.assertOpened(location, opened);
-      if (opened.isFile()) return file;
+      if (opened.isFile()) return new OpenFile(file, opened);
     } catch (error) {
       await file.close();
       return nullIfMissing(error as NodeJS.ErrnoException);
@@ -124,94 +117,36 @@ export function openInside(workspace: string, path: string, options: Pick<EntryO
 }
 
 /**
+ * Reads a regular file of the workspace.
+ *
+ * @returns null if it does not exist, has another type, or exceeds `maxBytes`
+ * @throws GatewayError PATH_OUTSIDE_WORKSPACE
+ */
+export async function readInside(workspace: string, path: string, maxBytes: number): Promise<Buffer | null> {
+  const file = await openInside(workspace, path);
+  if (file !== null && file.size <= maxBytes) return file.read(maxBytes);
+  await file?.close();
+  return null;
+}
+
+/**
  * Resolves all links of a path in the workspace. The result can be outdated at once: never read or write by it.
  *
  * @returns the absolute path; null if it does not exist
  * @throws GatewayError PATH_OUTSIDE_WORKSPACE
  */
 export async function resolveInside(workspace: string, path: string): Promise<string | null> {
-  const file = await withEntry(workspace, path, {}, async ({ folder, location, facts }) =>
-    facts === null ? null : join(folder.path, basename(location)),
-  );
+  const file = await withEntry(workspace, path, {}, async ({ folder, name, facts }) => (facts === null ? null : join(folder.path, name)));
   // The workspace itself is not an entry of one of its folders.
   return file ?? withFolder(workspace, path, {}, async (folder) => folder.path);
 }
 
-/** Whether a resolved path is the root or below it. */
-export function isWithin(root: string, real: string): boolean {
-  return real === root || real.startsWith(root + sep);
-}
-
-/** Returns the path of the workspace with the links above it resolved, which are the operator's; null if its parent does not exist. */
-async function rootOf(workspace: string, creates: boolean): Promise<string | null> {
-  const parent = await realpath(dirname(workspace)).catch(nullIfMissing);
-  if (parent !== null) return join(parent, basename(workspace));
-  if (!creates) return null;
-  await mkdir(dirname(workspace), { recursive: true });
-  return rootOf(workspace, false);
-}
-
-async function openFolder(root: string, path: string, creates: boolean): Promise<OpenFolder | null> {
-  const whole = await OpenFolder.open(join(root, path)).catch(nullIfMissing);
-  if (whole !== null) return checked(root, whole);
-  // Find the name at which the path ends, and continue from there.
-  let folder = await openStep(root, root, creates);
-  for (const name of path === "." || path === "" ? [] : path.split("/")) {
-    if (folder === null) break;
-    folder = await folder.use((parent) => openStep(root, parent.entry(name), creates));
-  }
-  return folder;
-}
-
-async function openStep(root: string, location: string, creates: boolean): Promise<OpenFolder | null> {
-  const folder = await OpenFolder.open(location).catch(nullIfMissing);
-  if (folder !== null) return checked(root, folder);
-  if ((await lstat(location).catch(nullIfMissing))?.isSymbolicLink()) await targetOf(root, location);
-  if (!creates) return null;
-  await mkdir(location).catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== "EEXIST") throw error;
-  });
-  return checked(root, await OpenFolder.open(location));
-}
-
-/** Returns a folder if it is in the workspace; otherwise closes it and throws. */
-function checked(root: string, folder: OpenFolder): OpenFolder {
-  if (isWithin(root, folder.path)) return folder;
-  folder.close();
-  throw outside();
-}
-
-/** Returns the target of a link, relative to the workspace. Rejects a missing target, which may lie anywhere. */
-async function targetOf(root: string, link: string): Promise<string> {
-  const real = await realpath(link).catch(nullIfMissing);
-  if (real === null || !isWithin(root, real)) throw outside();
-  return relativePath(root, real);
-}
-
-function relativePath(root: string, real: string): string {
-  return real
-    .slice(root.length + 1)
-    .split(sep)
-    .join("/");
-}
-
-const ABSENT = new Set(["ENOENT", "ENOTDIR", "ELOOP", "ENAMETOOLONG", "ENXIO", "EACCES"]);
-
-/** Handler for file system errors: returns null if the file is missing or inaccessible, and rethrows other errors. */
-export function nullIfMissing(error: NodeJS.ErrnoException): null {
-  if (ABSENT.has(error.code ?? "")) return null;
-  throw error;
+function namesIn(path: string): string[] {
+  return path.split("/").filter((name) => name !== "" && name !== ".");
 }
 
 /** Handler for errors of operations on a workspace: returns null if the path leads out of it, and rethrows other errors. */
 export function nullIfOutside(error: unknown): null {
   if (error instanceof GatewayError && error.code === "PATH_OUTSIDE_WORKSPACE") return null;
   throw error;
-}
-
-function outside(): GatewayError {
-  return new GatewayError(
-    "PATH_OUTSIDE_WORKSPACE",
-    'The path is outside of the session\'s workspace. Use a path relative to the workspace, without "..".',
-  );
 }

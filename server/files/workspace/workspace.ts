@@ -4,6 +4,7 @@ import { chmod, copyFile, lstat, open, readdir, rename, rmdir, unlink, writeFile
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileContents, FileEntry } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { OpenFolder } from "../../core/util/open-folder.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
 import {
@@ -16,6 +17,9 @@ import {
   withEntry,
   withFolder,
 } from "./workspace-path.ts";
+
+/** Bits of a mode that a new file takes from another one. Without set-user-ID, because the gateway owns the new file. */
+export const PERMISSIONS = 0o777;
 
 /**
  * Lists a folder of a workspace, sorted by path. Does not follow links.
@@ -82,21 +86,9 @@ export async function readWorkspaceBytes(workspace: string, given: string): Prom
   const path = normalizePath(given);
   const file = path === "" ? null : await openInside(workspace, path);
   if (file === null) throw notFound();
-  try {
-    if ((await file.stat()).size > LIMITS.fileBytes) throw tooLarge();
-    // Read up to one byte more than the limit, because the file may grow in the meantime.
-    const buffer = Buffer.allocUnsafe(LIMITS.fileBytes + 1);
-    let length = 0;
-    for (;;) {
-      const { bytesRead } = await file.read(buffer, length, buffer.length - length, length);
-      if (bytesRead === 0) break;
-      length += bytesRead;
-      if (length > LIMITS.fileBytes) throw tooLarge();
-    }
-    return Buffer.from(buffer.subarray(0, length));
-  } finally {
-    await file.close();
-  }
+  if (file.size <= LIMITS.fileBytes) return file.read(LIMITS.fileBytes);
+  await file.close();
+  throw tooLarge();
 }
 
 /**
@@ -179,6 +171,19 @@ export async function removeFromWorkspace(
   return removed === true;
 }
 
+/**
+ * Removes a file, a link, or a folder with its content. No-op if the path does not exist.
+ *
+ * @throws GatewayError PATH_OUTSIDE_WORKSPACE if a link to its folder leads out of the workspace
+ */
+export async function removeTreeInside(workspace: string, given: string): Promise<void> {
+  await whenNotHeld();
+  await withEntry(workspace, normalizePath(given), { follows: "folders" }, ({ folder, location }) => {
+    folder.assertInPlace();
+    return removeTree(location);
+  });
+}
+
 /** @param write creates a temporary file exclusively, with the mode of the file that it replaces */
 function replaceFile(
   workspace: string,
@@ -207,7 +212,7 @@ async function withTarget(
   if (path === "") throw notFound();
   await whenNotHeld();
   const written = await withEntry(workspace, path, { createsFolders: true }, ({ folder, location, facts }) =>
-    write(folder, facts?.isFile() ? facts.mode : undefined, async (source) => {
+    write(folder, facts?.isFile() ? facts.mode & PERMISSIONS : undefined, async (source) => {
       await whenNotHeld();
       folder.assertInPlace();
       await rename(source, location);

@@ -4,9 +4,9 @@ import type { Layout } from "../../core/storage/layout.ts";
 import { IgnoredFolders, readRules } from "../../files/workspace/ignored-folders.ts";
 import { presentFile } from "../../files/workspace/present-files.ts";
 import type { RestoreTarget } from "../../files/workspace/staged-restore.ts";
-import { hashOf } from "../../files/workspace/version-blobs.ts";
+import { hashOf, openContent } from "../../files/workspace/version-blobs.ts";
 import { listFolder, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import { nullIfMissing, nullIfOutside, openInside, resolveInside, withEntry } from "../../files/workspace/workspace-path.ts";
+import { nullIfMissing, nullIfOutside, resolveInside, withEntry } from "../../files/workspace/workspace-path.ts";
 import type { Query } from "../history/history.ts";
 import { type ChangedFile, filesChangedAfter, hadSkippedFiles, type TurnStart } from "./rewind-queries.ts";
 
@@ -105,7 +105,7 @@ async function unrecordedCheck(
 async function findUnchanged(workspace: string, candidates: readonly Change[]): Promise<Change | null> {
   for (const candidate of candidates) {
     const { path, newest } = candidate;
-    const file = await openInside(workspace, path, { follows: "none" }).catch(nullIfOutside);
+    const file = await openContent(workspace, path, { follows: "none" });
     if (file !== null && (await hashOf(file)) === newest) return candidate;
   }
   return null;

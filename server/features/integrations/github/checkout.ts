@@ -1,4 +1,4 @@
-import { openInside } from "../../../files/workspace/workspace-path.ts";
+import { readInside } from "../../../files/workspace/workspace-path.ts";
 
 /** State of the repository in a workspace. */
 export interface HeadState {
@@ -34,12 +34,5 @@ function packedHash(text: string, name: string): string | null {
 
 /** Reads a small file of the workspace without white space at its ends; null if there is none. */
 async function read(workspace: string, path: string): Promise<string | null> {
-  const file = await openInside(workspace, path);
-  if (file === null) return null;
-  try {
-    if ((await file.stat()).size > MAX_BYTES) return null;
-    return (await file.readFile("utf8")).trim();
-  } finally {
-    await file.close();
-  }
+  return (await readInside(workspace, path, MAX_BYTES))?.toString().trim() ?? null;
 }

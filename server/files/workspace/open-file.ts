@@ -1,0 +1,62 @@
+import type { Stats } from "node:fs";
+import type { FileHandle } from "node:fs/promises";
+
+/** Size of the pieces in which a file is streamed. */
+const PIECE_BYTES = 256 * 1024;
+const BLOCK_BYTES = 512;
+/** Maximum size of the holes of a file that is read to its end. Creating a terabyte of them takes no time and no space. */
+const MAX_HOLE_BYTES = 1024 ** 3;
+
+/** A regular file that another process may change while it is read. Reading ends at the size that it had when it was opened. */
+export class OpenFile {
+  /** Size in bytes. */
+  readonly size: number;
+  /** Whether the file is so much larger than its space on the disk that it should not be read to its end. */
+  readonly isTooSparse: boolean;
+  readonly #handle: FileHandle;
+
+  constructor(handle: FileHandle, { size, blocks }: Stats) {
+    this.#handle = handle;
+    this.size = size;
+    this.isTooSparse = size - blocks * BLOCK_BYTES > MAX_HOLE_BYTES;
+  }
+
+  /** Reads at most the first `maxBytes`, and closes the file. */
+  async read(maxBytes: number): Promise<Buffer> {
+    try {
+      return await this.#readAt(0, Math.min(maxBytes, this.size));
+    } finally {
+      await this.close();
+    }
+  }
+
+  /** Reads the content in pieces, and closes the file. */
+  async *pieces(): AsyncGenerator<Buffer> {
+    try {
+      for (let at = 0; at < this.size; at += PIECE_BYTES) {
+        const length = Math.min(PIECE_BYTES, this.size - at);
+        const piece = await this.#readAt(at, length);
+        yield piece;
+        if (piece.length < length) return;
+      }
+    } finally {
+      await this.close();
+    }
+  }
+
+  /** Can be repeated. */
+  close(): Promise<void> {
+    return this.#handle.close();
+  }
+
+  async #readAt(position: number, length: number): Promise<Buffer> {
+    const buffer = Buffer.allocUnsafe(length);
+    let filled = 0;
+    while (filled < length) {
+      const { bytesRead } = await this.#handle.read(buffer, filled, length - filled, position + filled);
+      if (bytesRead === 0) break;
+      filled += bytesRead;
+    }
+    return buffer.subarray(0, filled);
+  }
+}
