@@ -15,8 +15,8 @@ test("arguments select agents and checks", () => {
 });
 
 test("only a run of everything may rewrite the table", () => {
-  const runs = [[], ["--keep"], ["--short"], ["codex"], ["--only", "file"]];
-  expect(runs.map((args) => parseOptions(args).isComplete)).toEqual([true, true, false, false, false]);
+  const runs = [[], ["--keep"], ["--short"], ["codex"], ["--only", "file"], ["--no-sandbox"]];
+  expect(runs.map((args) => parseOptions(args).isComplete)).toEqual([true, true, false, false, false, false]);
 });
 
 test.each([

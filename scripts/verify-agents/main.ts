@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readFile, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -62,10 +63,10 @@ async function runIsolated(plan: CheckPlan): Promise<void> {
   for (const check of remaining) report(plan.target, { check, failure: "The run ended before this check.", seconds: 0 });
 }
 
-async function verify(target: Target, checks: readonly string[], { keepsFolders }: Options): Promise<void> {
+async function verify(target: Target, checks: readonly string[], { isSandboxed, keepsFolders }: Options): Promise<void> {
   const folder = await realpath(await mkdtemp(join(tmpdir(), "verify-agents-")));
   try {
-    if (!interruption.signal.aborted) await runIsolated({ target, folder, checks, recordsMessages: keepsFolders });
+    if (!interruption.signal.aborted) await runIsolated({ target, folder, checks, isSandboxed, recordsMessages: keepsFolders });
   } finally {
     if (keepsFolders) console.log(`kept     ${folder}`);
     else await rm(folder, { recursive: true, force: true });
@@ -95,6 +96,7 @@ const problem = isolationProblem();
 if (problem !== null) {
   cannotRun(`Cannot run the agents without a network: ${problem}\nThis needs Linux with user namespaces, util-linux and iproute2.`);
 }
+if (options.isSandboxed && spawnSync("bwrap", ["--version"]).status !== 0) cannotRun("Install bubblewrap, or add --no-sandbox.");
 await install(options);
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => interruption.abort());
 for (const [target, checks] of options.checks) {

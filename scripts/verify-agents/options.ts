@@ -1,20 +1,22 @@
 import { parseArgs } from "node:util";
 import { checksOf, TARGETS, type Target } from "./targets.ts";
 
-export const USAGE = `Usage: npm run verify:agents -- [--short] [--only TEXT] [--keep] [AGENT…]
+export const USAGE = `Usage: npm run verify:agents -- [--short] [--only TEXT] [--no-sandbox] [--keep] [AGENT…]
 
-  AGENT        ${TARGETS.join(", ")}; all by default
-  --short      run only the scenario that CI runs
-  --only TEXT  run only the checks whose name contains TEXT
-  --keep       keep each agent's folder, with the gateway's log and the agent's messages
+  AGENT         ${TARGETS.join(", ")}; all by default
+  --short       run only the scenario that CI runs
+  --only TEXT   run only the checks whose name contains TEXT
+  --no-sandbox  run the agents with SANDBOX=off instead of required
+  --keep        keep each agent's folder, with the gateway's log and the agent's messages
 
 A complete run without unexpected results rewrites the table in docs/guides/agents.md.`;
 
 export interface Options {
   /** Names of the checks by target. */
   readonly checks: ReadonlyMap<Target, readonly string[]>;
-  /** Whether all checks of all targets are selected. */
+  /** Whether all checks of all targets are selected, in a sandbox. */
   readonly isComplete: boolean;
+  readonly isSandboxed: boolean;
   readonly keepsFolders: boolean;
   readonly showsHelp: boolean;
 }
@@ -24,7 +26,13 @@ export function parseOptions(args: readonly string[]): Options {
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
-    options: { short: { type: "boolean" }, only: { type: "string" }, keep: { type: "boolean" }, help: { type: "boolean", short: "h" } },
+    options: {
+      short: { type: "boolean" },
+      only: { type: "string" },
+      "no-sandbox": { type: "boolean" },
+      keep: { type: "boolean" },
+      help: { type: "boolean", short: "h" },
+    },
   });
   const { short = false, only = "", keep = false, help = false } = values;
   const unknown = positionals.filter((name) => !TARGETS.some((target) => target === name));
@@ -33,5 +41,12 @@ export function parseOptions(args: readonly string[]): Options {
   const selected = targets.map((target) => [target, checksOf(target, short).filter((name) => name.includes(only))] as const);
   const checks = new Map(selected.filter(([, names]) => names.length > 0));
   if (checks.size === 0) throw new Error(`No check has "${only}" in its name.`);
-  return { checks, isComplete: targets.length === TARGETS.length && !short && only === "", keepsFolders: keep, showsHelp: help };
+  const isSandboxed = values["no-sandbox"] !== true;
+  return {
+    checks,
+    isComplete: targets.length === TARGETS.length && !short && only === "" && isSandboxed,
+    isSandboxed,
+    keepsFolders: keep,
+    showsHelp: help,
+  };
 }

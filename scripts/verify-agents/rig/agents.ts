@@ -1,5 +1,4 @@
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
-import { API_KEY } from "../model/model-api.ts";
 import { programPath } from "./programs.ts";
 
 export const AGENT_NAMES = ["claude", "codex", "gemini", "opencode"] as const;
@@ -9,7 +8,7 @@ export type AgentName = (typeof AGENT_NAMES)[number];
 export interface AgentSetup {
   /** Entry of the agent catalogue, as in docs/guides/agents.md. */
   readonly entry: Omit<AcpAgent, "runtime">;
-  /** Contents of files by their path in the home folder. */
+  /** Contents of files by their path in the gateway's home folder. */
   readonly files?: Readonly<Record<string, string>>;
   /** A mode that asks for permission, if the agent's default mode does not. */
   readonly askingMode?: string;
@@ -31,7 +30,7 @@ export const AGENTS: Readonly<Record<AgentName, (modelUrl: string) => AgentSetup
       command: programPath(".bin/codex-acp"),
       passEnv: ["OPENAI_API_KEY"],
       authMethod: "api-key",
-      env: { CODEX_APP_SERVER_LOGIN_ISSUER: url },
+      env: { OPENAI_BASE_URL: `${url}/v1`, CODEX_APP_SERVER_LOGIN_ISSUER: url },
     },
     files: { ".codex/config.toml": codexConfig(url) },
     askingMode: "workspace-write",
@@ -44,9 +43,14 @@ export const AGENTS: Readonly<Record<AgentName, (modelUrl: string) => AgentSetup
       // The package `opencode-ai` only selects this program, in an install script.
       command: programPath(`opencode-linux-${process.arch}/bin/opencode`),
       args: ["acp"],
-      env: { OPENCODE_DISABLE_MODELS_FETCH: "1", OPENCODE_DISABLE_AUTOUPDATE: "1" },
+      passEnv: ["OPENAI_API_KEY"],
+      env: {
+        OPENAI_BASE_URL: `${url}/v1`,
+        OPENCODE_CONFIG_CONTENT: openCodeConfig(),
+        OPENCODE_DISABLE_MODELS_FETCH: "1",
+        OPENCODE_DISABLE_AUTOUPDATE: "1",
+      },
     },
-    files: { ".config/opencode/opencode.json": openCodeConfig(url) },
   }),
 };
 
@@ -61,11 +65,11 @@ env_key = "OPENAI_API_KEY"
 `;
 }
 
-function openCodeConfig(url: string): string {
+function openCodeConfig(): string {
   const model = { limit: { context: 128_000, output: 8000 }, modalities: { input: ["text", "image"], output: ["text"] } };
   const scripted = {
     npm: "@ai-sdk/openai-compatible",
-    options: { baseURL: `${url}/v1`, apiKey: API_KEY },
+    options: { baseURL: "{env:OPENAI_BASE_URL}", apiKey: "{env:OPENAI_API_KEY}" },
     models: { small: { name: "small", ...model }, large: { name: "large", ...model } },
   };
   const permission = { edit: "ask", bash: "ask" };

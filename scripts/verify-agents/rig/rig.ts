@@ -23,7 +23,8 @@ export interface RigOptions {
   readonly agent: AgentName;
   /** An empty folder for the gateway's data and the agent's home. */
   readonly folder: string;
-  /** Records the agent's messages in `messages.log`. */
+  readonly isSandboxed: boolean;
+  /** Records the agent's messages in `messages.log` of its home folder. */
   readonly recordsMessages: boolean;
 }
 
@@ -49,18 +50,24 @@ export class Rig {
   }
 
   /** @throws Error if this process has a network */
-  static async start({ agent, folder, recordsMessages }: RigOptions): Promise<Rig> {
+  static async start({ agent, folder, isSandboxed, recordsMessages }: RigOptions): Promise<Rig> {
     if (!isIsolated()) throw new Error("Real agents must run without a network. Use npm run verify:agents.");
     const model = await ScriptedModel.start();
     const setup = AGENTS[agent](model.url);
-    const env = { ...KEYS, SHELL: "/bin/bash", HOME: join(folder, "home"), TMPDIR: join(folder, "tmp") };
+    const env = {
+      ...KEYS,
+      SANDBOX: isSandboxed ? "required" : "off",
+      SHELL: "/bin/bash",
+      HOME: join(folder, "home"),
+      TMPDIR: join(folder, "tmp"),
+    };
     for (const path of [env.HOME, env.TMPDIR]) await mkdir(path);
     for (const [path, content] of Object.entries(setup.files ?? {})) {
       await mkdir(dirname(join(env.HOME, path)), { recursive: true });
       await writeFile(join(env.HOME, path), content);
     }
     const { command, args = [] } = setup.entry;
-    const tapped = recordsMessages ? { command: process.execPath, args: [WIRETAP, join(folder, "messages.log"), command, ...args] } : {};
+    const tapped = recordsMessages ? { command: process.execPath, args: [WIRETAP, command, ...args] } : {};
     const entry: AcpAgent = { runtime: "acp", ...setup.entry, ...tapped };
     const agentsFile = join(folder, "agents.json");
     await writeFile(agentsFile, JSON.stringify({ [agent]: entry, [IMPATIENT]: { ...entry, idleMs: IDLE_MS } }));
@@ -76,11 +83,6 @@ export class Rig {
 
   get rest(): RestClient {
     return new RestClient({ url: this.gateway.url });
-  }
-
-  /** Home folder of the agent. */
-  get home(): string {
-    return join(this.gateway.dataDir, "..", "home");
   }
 
   /** Creates a session in which the agent asks for permission. */

@@ -1,11 +1,14 @@
 import { spawn } from "node:child_process";
 import { appendFileSync } from "node:fs";
+import { homedir } from "node:os";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
 
-/* Runs an agent, and records the messages between the gateway and it: `node wiretap.ts FILE PROGRAM [ARGUMENT…]`. */
+/* Runs an agent, and records the messages between the gateway and it in `~/messages.log`: `node wiretap.ts PROGRAM [ARGUMENT…]`. */
 
-const [file = "", program = "", ...args] = process.argv.slice(2);
+const file = join(homedir(), "messages.log");
+const [program = "", ...args] = process.argv.slice(2);
 
 function forward(mark: string, from: Readable, to: Writable): void {
   // The receiver may exit first.
