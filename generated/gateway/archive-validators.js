@@ -10590,7 +10590,7 @@ validate93.errors = vErrors;
 return errors === 0;
 }
 
-const schema305 = {"description":"The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.\nA notice from outside of a turn is sent in the next turn.","type":"object","properties":{"type":{"type":"string","const":"agent.notice"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"severity":{"description":"Importance of the notice. An `error` does not end the turn.","type":"string","enum":["info","warning","error"]},"title":{"description":"Summary in plain text.","type":"string"},"description":{"description":"Details or advice in plain text.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","severity","title"]};
+const schema305 = {"description":"The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.\nA notice from outside of a turn is sent in the next turn.","type":"object","properties":{"type":{"type":"string","const":"agent.notice"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"severity":{"description":"Importance of the notice. An `error` does not end the turn.","type":"string","enum":["info","warning","error"]},"title":{"description":"Summary in plain text.","type":"string"},"description":{"description":"Details or advice in plain text.","type":"string"},"code":{"description":"Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a\nconnection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one\nwithout `host` for all further ones.","type":"string"},"host":{"description":"The destination of a rejected connection, as `host:port`.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","severity","title"]};
 
 function validate94(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -10753,6 +10753,32 @@ var valid0 = _errs19 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.code !== undefined){
+const _errs21 = errors;
+if(typeof data.code !== "string"){
+validate94.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs21 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.host !== undefined){
+const _errs23 = errors;
+if(typeof data.host !== "string"){
+validate94.errors = [{instancePath:instancePath+"/host",schemaPath:"#/properties/host/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs23 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -25006,6 +25032,32 @@ var valid0 = _errs19 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.code !== undefined){
+const _errs21 = errors;
+if(typeof data.code !== "string"){
+validate267.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs21 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.host !== undefined){
+const _errs23 = errors;
+if(typeof data.host !== "string"){
+validate267.errors = [{instancePath:instancePath+"/host",schemaPath:"#/properties/host/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs23 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }

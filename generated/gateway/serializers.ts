@@ -2028,6 +2028,8 @@ function logSubagentText(value: LogBody<SubagentText>, head: string): string {
 function logAgentNotice(value: LogBody<AgentNotice>, head: string): string {
   let json = "{\"type\":\"agent.notice\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"severity\":\"" + value.severity + "\",\"title\":" + JSON.stringify(value.title);
   if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
+  if (value.code !== undefined) json += ",\"code\":" + JSON.stringify(value.code);
+  if (value.host !== undefined) json += ",\"host\":" + JSON.stringify(value.host);
   return json + "}";
 }
 

@@ -14,6 +14,8 @@ export interface KnownAgent {
   readonly missingMcpTransports?: readonly McpTransport[];
   /** Environment variables without which it ignores MCP servers. It receives them only together with a server. */
   readonly mcpEnvironment?: Readonly<Record<string, string>>;
+  /** Hosts of its telemetry and feature flags. It works without them, so a session does not show that the sandbox rejects them. */
+  readonly optionalHosts?: readonly string[];
   /** Prefix of the message with which it reports a new mode, in place of `current_mode_update`. The ID of the mode follows. */
   readonly modeMessagePrefix?: string;
   /** Whether it treats every error of `fs/read_text_file` as a failure. It can then create a file only if that reads as empty before. */
@@ -107,6 +109,7 @@ export interface ForkFacts {
 const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["claude", "claude-code", "claude-code-acp", "claude-agent-acp"],
+    optionalHosts: ["http-intake.logs.us5.datadoghq.com", "browser-intake-us5-datadoghq.com", "cdn.growthbook.io"],
     skillsFolder: ".claude/skills",
     subagentCapabilities: { _meta: { "subagent-transcript": true } },
     commandVariable: "CLAUDE_CODE_CHILD_SESSION",
@@ -129,6 +132,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
   },
   {
     programs: ["codex", "codex-acp"],
+    optionalHosts: ["ab.chatgpt.com"],
     skillsFolder: ".agents/skills",
     // It then reports the whole output of a command that reads, lists or searches, instead of streaming all but the start.
     outputCapabilities: { _meta: { terminal_output: true } },
@@ -155,6 +159,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
   },
   {
     programs: ["gemini", "gemini-cli"],
+    optionalHosts: ["play.googleapis.com"],
     skillsFolder: ".gemini/skills",
     mcpEnvironment: { GEMINI_CLI_TRUST_WORKSPACE: "true" },
     signIn: {

@@ -55,6 +55,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   // Modules that others depend on.
   const sandboxPolicy = await openSandboxPolicy(core);
   const parts = createSessionParts(contextOf("sessions"), { catalogue, podium, sandboxPolicy }, cluster);
+  parts.provisions.add(async () => ({ gatewayPort: port }));
   const jobs = use("jobs", jobsModule, (tenantId) => parts.broadcaster.members(tenantId).size > 0);
   const people = use("people", peopleModule, parts, verifier, identity);
   const settings = use("settings", settingsModule, parts, new ConfigurationRecorder({ storage, log }), shared?.configStore ?? null);

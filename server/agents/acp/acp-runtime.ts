@@ -11,6 +11,7 @@ import { NoSandbox } from "../process/no-sandbox.ts";
 import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
 import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime } from "../runtime/agent-runtime.ts";
 import type { SignInContext } from "../runtime/sign-in-context.ts";
+import { serverFetch } from "../sandbox/network/server-fetch.ts";
 import { AcpInstance } from "./acp-instance.ts";
 import { copiesOf, readStoredSession } from "./agent-memory.ts";
 import { runDeleteCommand } from "./delete-command.ts";
@@ -32,7 +33,8 @@ export class AcpRuntime implements AgentRuntime {
 
   async start(given: AgentContext): Promise<AgentInstance> {
     // The other half of the time remains for the agent.
-    const { working, failures } = await probeServers(given, Math.floor((this.#entry.startMs ?? LIMITS.agentStartTimeout) / 2));
+    const probeMs = Math.floor((this.#entry.startMs ?? LIMITS.agentStartTimeout) / 2);
+    const { working, failures } = await probeServers(given, serverFetch(given.provisions), probeMs);
     const context = { ...given, provisions: { ...given.provisions, mcpServers: working } };
     const hadSession = await hasSession(context);
     try {

@@ -8,7 +8,7 @@ import {
   type Transport,
 } from "@modelcontextprotocol/client";
 import { startTimeout, untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
-import { restrictedStreamingFetch } from "../../core/security/restricted-fetch.ts";
+import type { StreamingFetch } from "../../core/security/restricted-fetch.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import { ProcessTransport } from "./process-transport.ts";
@@ -26,8 +26,8 @@ export interface McpServerPlace {
   readonly root: string;
   /** Variables of servers that run as programs. */
   readonly environment: Environment;
-  /** Private addresses and ranges in which servers with a URL may be. */
-  readonly networks: readonly string[];
+  /** Reaches the servers that have a URL, if their hosts are permitted. */
+  readonly fetch: StreamingFetch;
 }
 
 /** A connection to an MCP server. */
@@ -93,13 +93,13 @@ export class McpConnection {
   }
 }
 
-function transportTo(server: McpServer, { sandbox, root, environment, networks }: McpServerPlace): Transport {
+function transportTo(server: McpServer, { sandbox, root, environment, fetch }: McpServerPlace): Transport {
   if (!("type" in server)) {
     const { command, args, env } = server;
     return new ProcessTransport(sandbox, { command, args, cwd: root, env: { ...environment, ...valuesOf(env) }, shell: false });
   }
   // The transports follow redirects within the origin only, each by another call of `fetch`.
-  const options = { requestInit: { headers: valuesOf(server.headers) }, fetch: restrictedStreamingFetch(networks) };
+  const options = { requestInit: { headers: valuesOf(server.headers) }, fetch };
   const url = new URL(server.url);
   return server.type === "sse" ? new SSEClientTransport(url, options) : new StreamableHTTPClientTransport(url, options);
 }

@@ -1,4 +1,5 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
+import type { StreamingFetch } from "../../core/security/restricted-fetch.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 import { type McpFailure, mcpFailureOf } from "./mcp-failure.ts";
@@ -11,19 +12,20 @@ export interface ProbedServers {
 
 /**
  * Connects to the MCP servers that are set for a session, and disconnects again. Agent programs connect by themselves, but some report no
- * failure, and none obeys the gateway's rules for addresses.
+ * failure, and without a sandbox none obeys the gateway's rules for addresses.
  *
  * @param timeoutMs maximum time for a server
  */
 export async function probeServers(
   { provisions, sandbox, workspace, signal }: Pick<AgentContext, "provisions" | "sandbox" | "workspace" | "signal">,
+  fetch: StreamingFetch,
   timeoutMs: number,
 ): Promise<ProbedServers> {
-  const { mcpServers = [], networks = [] } = provisions;
+  const { mcpServers = [] } = provisions;
   if (mcpServers.length === 0) return { working: [], failures: [] };
   // Loaded on demand, because most sessions have no servers.
   const { McpConnection } = await import("./mcp-connection.ts");
-  const place = { sandbox, root: workspace, environment: { ...minimalEnvironment(process.env), ...provisions.environment }, networks };
+  const place = { sandbox, root: workspace, environment: { ...minimalEnvironment(process.env), ...provisions.environment }, fetch };
   const failures = await Promise.all(
     mcpServers.map((server) =>
       McpConnection.open(server, place, signal, timeoutMs).then(

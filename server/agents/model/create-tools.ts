@@ -3,6 +3,7 @@ import type { McpFailure } from "../mcp/mcp-failure.ts";
 import { serversOf } from "../mcp/session-servers.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
+import { serverFetch } from "../sandbox/network/server-fetch.ts";
 import type { AgentState } from "./agent-state.ts";
 import { McpTools } from "./mcp/mcp-tools.ts";
 import { AgentTools, type AgentToolsOptions, type ToolSource } from "./tools/agent-tools.ts";
@@ -45,9 +46,9 @@ export function createTools({ context, root, groups, contextTokens, state }: Cre
   const environment = { ...minimalEnvironment(process.env), ...provisions.environment };
   if (groups.includes("run")) sources.push(fixed([commandTool({ sandbox, root, host, environment, warn })]));
   if (groups.includes("mcp") && servers.length > 0) {
-    const { networks = [] } = provisions;
+    const fetch = serverFetch(provisions, servers);
     const onFailure = (failure: McpFailure) => void mcpFailures.push(failure);
-    sources.push(new McpTools({ servers, sandbox, root, environment, networks, keepFile, warn, onFailure }));
+    sources.push(new McpTools({ servers, sandbox, root, environment, fetch, keepFile, warn, onFailure }));
   }
   // Processes can leave the group in which they were started.
   sources.push({ tools: async () => [], close: () => sandbox.close() });

@@ -34,6 +34,8 @@ export interface Isolation {
   readonly sharesNetwork: boolean;
   /** Hosts and private ranges that the proxy permits, as in `SANDBOX_HOSTS`. */
   readonly hosts: readonly string[];
+  /** Whether the agent's entry sets `hosts`, in place of `SANDBOX_HOSTS`. */
+  readonly hasOwnHosts?: boolean;
   readonly limits: SandboxLimits;
 }
 

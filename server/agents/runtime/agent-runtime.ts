@@ -129,6 +129,10 @@ export interface AgentProvisions {
   readonly instructions: string;
   /** Private addresses and ranges in which the session's MCP servers may be. None by default. */
   readonly networks?: readonly string[] | undefined;
+  /** The gateway's own port. A sandbox reaches it only if its hosts permit that. */
+  readonly gatewayPort?: number | undefined;
+  /** The proxy for GitHub, if the session has a repository: its port in `environment`, and the JSON file with its current `port`. */
+  readonly gitProxy?: { readonly port: number; readonly file: string } | undefined;
   /** MCP servers of the catalogue entry, the tenant and the session. They may contain secrets. None by default. */
   readonly mcpServers?: readonly McpServer[] | undefined;
   /** Rules of the session's sandbox. Absent if its programs run without one. */

@@ -2,10 +2,11 @@ import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { NoSandbox } from "../process/no-sandbox.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentContext, AgentEvent, AgentProvisions } from "../runtime/agent-runtime.ts";
+import { SessionNetwork } from "./network/session-network.ts";
 import { RunnerSandbox } from "./runner-sandbox.ts";
 import type { SandboxPart } from "./sandbox-part.ts";
 
-export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn"> {
+export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">, Partial<Pick<AgentContext, "mcpServers">> {
   /** The agent's entry in the catalogue; undefined for programs of the gateway itself. */
   readonly entry: AgentConfig | undefined;
   readonly provisions: AgentProvisions;
@@ -18,5 +19,6 @@ export function createSandbox(options: SandboxOptions): Sandbox {
   const { isolation, home } = options.provisions;
   if (isolation === undefined) return new NoSandbox();
   const parts: SandboxPart[] = [];
+  if (!isolation.sharesNetwork) parts.push(new SessionNetwork({ ...options, isolation }));
   return new RunnerSandbox({ ...options, isolation, home, parts });
 }

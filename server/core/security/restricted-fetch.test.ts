@@ -3,7 +3,14 @@ import { createServer, type IncomingMessage, type RequestListener } from "node:h
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { HostNotPermittedError, MAX_RESPONSE_BYTES, REQUEST_MS, restrictedFetch, restrictedStreamingFetch } from "./restricted-fetch.ts";
+import {
+  HostNotPermittedError,
+  MAX_RESPONSE_BYTES,
+  REQUEST_MS,
+  restrictedFetch,
+  restrictedRequest,
+  streamingFetch,
+} from "./restricted-fetch.ts";
 
 const PERMITTED = "127.0.0.1";
 const FORBIDDEN = "127.0.0.2";
@@ -62,7 +69,7 @@ test("addresses in a URL are checked, too, however they are written", async () =
 test("a stream arrives as it is written and ends with its signal, and each request is checked again", async () => {
   const closed = Promise.withResolvers<void>();
   const { port, arrived } = await serveBoth((_request, response) => void response.on("close", closed.resolve).write("first"));
-  const send = restrictedStreamingFetch([PERMITTED], nameServer([PERMITTED], [FORBIDDEN]));
+  const send = streamingFetch(restrictedRequest([PERMITTED], nameServer([PERMITTED], [FORBIDDEN])));
   const stop = new AbortController();
   const reader = (await send(`http://tools.test:${port}`, { signal: stop.signal })).body?.getReader();
   expect(new TextDecoder().decode((await reader?.read())?.value)).toBe("first");

@@ -88,12 +88,10 @@ export function restrictedFetch(
   };
 }
 
-/** Returns a `fetch` with the restrictions of `restrictedRequest` for responses that are streams. It limits neither time nor size. */
-export function restrictedStreamingFetch(
-  networks: readonly string[],
-  resolve?: Resolve,
-): (url: string | URL, init?: RequestInit) => Promise<Response> {
-  const open = restrictedRequest(networks, resolve);
+export type StreamingFetch = (url: string | URL, init?: RequestInit) => Promise<Response>;
+
+/** Returns a `fetch` for responses that are streams. It limits neither time nor size, and does not follow redirects. */
+export function streamingFetch(open: OpenRequest): StreamingFetch {
   return async (url, init) => {
     // The signal of a `Request` stops following the caller's once the request is garbage-collected.
     const signal = init?.signal ?? new AbortController().signal;

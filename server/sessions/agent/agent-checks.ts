@@ -9,6 +9,7 @@ import type { Sandbox } from "../../agents/process/sandbox.ts";
 import { type AgentContext, AgentError, NO_TRANSCRIPTS } from "../../agents/runtime/agent-runtime.ts";
 import { checkRuntime } from "../../agents/runtime/check-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
+import { serverFetch } from "../../agents/sandbox/network/server-fetch.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import type { Layout } from "../../core/storage/layout.ts";
@@ -89,7 +90,7 @@ export class AgentChecks {
 }
 
 async function checkWithServers(...[runtime, context]: Parameters<typeof checkRuntime>): Promise<void> {
-  await checkServers(context, CHECK_MS / 2);
+  await checkServers(context, serverFetch(context.provisions), CHECK_MS / 2);
   await checkRuntime(runtime, context);
 }
 

@@ -313,7 +313,12 @@ export class AgentDriver {
     const isCurrent = () => this.#profile === profile;
     return {
       ...environment,
-      sandbox: createSandbox({ ...environment, entry: agent.entry, report: (event) => this.#sandboxReports.report(event) }),
+      sandbox: createSandbox({
+        ...environment,
+        entry: agent.entry,
+        mcpServers: mcpServers(),
+        report: (event) => this.#sandboxReports.report(event),
+      }),
       mcpServers: mcpServers(),
       host: () => (isCurrent() && this.#turn !== undefined ? hostOf(this.#turn.turnId) : null),
       starting: (elapsedMs, output) => {

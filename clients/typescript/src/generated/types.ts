@@ -182,6 +182,14 @@ export interface AgentNotice {
   title: string;
   /** Details or advice in plain text. */
   description?: string;
+  /**
+   * Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
+   * connection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one
+   * without `host` for all further ones.
+   */
+  code?: string;
+  /** The destination of a rejected connection, as `host:port`. */
+  host?: string;
 }
 
 /** A page of the agent catalogue, sorted by agent type. */

@@ -35,6 +35,15 @@ interface Grant extends Repository {
   readonly key: string;
 }
 
+/** A session's way to the proxy. */
+interface ProxyAccess {
+  /** URL of the proxy, with the key. */
+  readonly url: string;
+  readonly key: string;
+  /** The port in the URL, and `GitProxyOptions.file`. */
+  readonly listener: { readonly port: number; readonly file: string };
+}
+
 interface Listening {
   readonly server: Server;
   readonly port: number;
@@ -63,13 +72,13 @@ export class GitProxy {
     this.#options = options;
   }
 
-  /** Gives a session access to its repository. Returns the URL of the proxy with the key, and the key alone. */
-  async open(tenantId: string, sessionId: string, { owner, name }: Repository): Promise<{ readonly url: string; readonly key: string }> {
+  /** Gives a session access to its repository. */
+  async open(tenantId: string, sessionId: string, { owner, name }: Repository): Promise<ProxyAccess> {
     this.#server ??= this.#listen();
     const { port, secret } = await this.#server;
     const key = createHmac("sha256", secret).update(sessionId).digest("base64url");
     this.#grants.set(sessionId, { tenantId, sessionId, owner, name, key });
-    return { url: `http://127.0.0.1:${port}/git/${key}`, key };
+    return { url: `http://127.0.0.1:${port}/git/${key}`, key, listener: { port, file: this.#options.file } };
   }
 
   /** Whether this gateway owns a session. */
@@ -95,7 +104,7 @@ export class GitProxy {
     // A push may take as long as it needs; the silence of GitHub is limited instead.
     server.requestTimeout = 0;
     const kept = parsed(await readIfExists(this.#options.file));
-    // Another program may have taken the port meanwhile. Agents of the former gateway then have to be started again.
+    // Another program may have taken the port meanwhile. Agents of the former gateway that have no sandbox then have to be started again.
     const port = (kept && (await listening(server, kept.port))) || (await listening(server, 0));
     server.unref();
     const secret = kept?.secret ?? newToken();

@@ -106,8 +106,9 @@ export class GithubRepositories implements SessionRepositories {
       await filesPlaced("");
     }
     try {
-      const { url, key } = await proxy.open(tenantId, session.id, session.repository);
-      return { environment: gitEnvironment(url, gitHostOf(await github.access(tenantId)), session.repository), secrets: [key] };
+      const { url, key, listener } = await proxy.open(tenantId, session.id, session.repository);
+      const environment = gitEnvironment(url, gitHostOf(await github.access(tenantId)), session.repository);
+      return { environment, secrets: [key], gitProxy: listener };
     } catch (error) {
       // Agents can work on without GitHub.
       if (error instanceof GatewayError) return {};

@@ -1,0 +1,27 @@
+import type { Socket } from "node:net";
+import { type Duplex, pipeline } from "node:stream";
+
+/** Time without data after which a connection is closed, in ms. A model can take many minutes before its first byte. */
+export const IDLE_MS = 60 * 60_000;
+
+/** Returns a signal that is aborted when a connection closes. */
+export function closeSignal(connection: Duplex): AbortSignal {
+  const closed = new AbortController();
+  if (connection.destroyed) closed.abort();
+  connection.once("close", () => closed.abort());
+  return closed.signal;
+}
+
+/** Copies data in both directions, with backpressure. Each direction ends by itself; an error in one closes both connections. */
+export function splice(inner: Duplex, outer: Socket): void {
+  const closeOnError = (error: Error | null) => {
+    if (!error) return;
+    inner.destroy();
+    outer.destroy();
+  };
+  // Two pipelines add more listeners than Node.js expects.
+  for (const connection of [inner, outer]) connection.setMaxListeners(2 * connection.getMaxListeners());
+  outer.setTimeout(IDLE_MS, () => outer.destroy());
+  pipeline(inner, outer, closeOnError);
+  pipeline(outer, inner, closeOnError);
+}

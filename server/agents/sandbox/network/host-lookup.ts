@@ -1,0 +1,34 @@
+import { lookup } from "node:dns/promises";
+import { canonicalAddress } from "../../../core/config/address-ranges.ts";
+import type { Resolve } from "../../../core/security/restricted-fetch.ts";
+import { SerialQueue } from "../../../core/util/serial-queue.ts";
+
+/** Maximum number of names that wait for their look-up. */
+const MAX_WAITING = 64;
+
+/** Looks names up for one session, one at a time, because look-ups occupy threads that all sessions of the process share. */
+export class HostLookup {
+  readonly #resolve: Resolve;
+  readonly #queue = new SerialQueue();
+  readonly #waiting = new Map<string, Promise<string[]>>();
+
+  constructor(resolve: Resolve = lookup) {
+    this.#resolve = resolve;
+  }
+
+  /** Returns canonical addresses; none if the name is unknown. @throws Error if too many names are waiting */
+  async addressesOf(name: string): Promise<string[]> {
+    const known = this.#waiting.get(name);
+    if (known !== undefined) return known;
+    if (this.#waiting.size >= MAX_WAITING) throw Object.assign(new Error("Too many look-ups are waiting."), { code: "EAI_AGAIN" });
+    const found = this.#queue
+      .run("", () => this.#resolve(name, { all: true }))
+      .then(
+        (all) => all.flatMap(({ address }) => canonicalAddress(address) ?? []),
+        () => [],
+      )
+      .finally(() => this.#waiting.delete(name));
+    this.#waiting.set(name, found);
+    return found;
+  }
+}

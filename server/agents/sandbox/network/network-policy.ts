@@ -1,0 +1,116 @@
+import { isIP } from "node:net";
+import { networkInterfaces } from "node:os";
+import type { McpServer } from "@agentclientprotocol/sdk";
+import { waitAtMost } from "../../../../packages/async/timeout.ts";
+import { AddressRanges, canonicalAddress } from "../../../core/config/address-ranges.ts";
+import { type Endpoint, endpointOf, formatEndpoint, parseEndpoint } from "../../../core/security/endpoint.ts";
+import { HostRules } from "../../../core/security/host-rules.ts";
+import { isLoopbackHost, isPublicAddress } from "../../../core/security/public-address.ts";
+import type { Resolve } from "../../../core/security/restricted-fetch.ts";
+import { HostLookup } from "./host-lookup.ts";
+import { operatorProxyFor, type Variables } from "./operator-proxy.ts";
+import type { Route } from "./outgoing.ts";
+import { HostRejectedError, type HostsSetting } from "./rejected-host.ts";
+
+/** Maximum time for a look-up in ms. */
+const LOOKUP_MS = 30_000;
+/** The same if the operator's proxy can look the name up instead. Such networks often leave look-ups unanswered. */
+const PROXIED_LOOKUP_MS = 2_000;
+
+export interface NetworkPolicyOptions extends HostsSetting {
+  /** Destinations that the agent's entry names. They are permitted unless they are on the internet, for which only `hosts` count. */
+  readonly named?: readonly Endpoint[];
+  /** MCP servers, which members can name. Those with a URL are also permitted in `networks`. */
+  readonly servers: readonly McpServer[];
+  readonly networks?: readonly string[] | undefined;
+  /** Only `hosts` can permit this port of the machine. */
+  readonly gatewayPort?: number | undefined;
+  /** See `operatorProxyFor`. */
+  readonly proxySources: readonly Variables[];
+  readonly resolve?: Resolve | undefined;
+}
+
+/** Decides which destinations a session reaches, and by which way. */
+export class NetworkPolicy {
+  readonly #options: NetworkPolicyOptions;
+  readonly #rules: HostRules;
+  readonly #networks: AddressRanges;
+  readonly #servers: readonly Endpoint[];
+  readonly #lookup: HostLookup;
+
+  constructor(options: NetworkPolicyOptions) {
+    const { hosts, servers, networks = [], resolve } = options;
+    this.#options = options;
+    this.#rules = new HostRules(hosts);
+    this.#networks = new AddressRanges(networks);
+    const urls = networks.length === 0 ? [] : servers.flatMap((server) => ("url" in server && URL.parse(server.url)) || []);
+    this.#servers = urls.flatMap((url) => endpointOf(url) ?? []);
+    this.#lookup = new HostLookup(resolve);
+  }
+
+  /** Returns a route to each permitted port of the machine's loopback that something names. */
+  loopbackRoutes(): Route[] {
+    const { hosts, named = [] } = this.#options;
+    const endpoints = [...hosts.flatMap((entry) => parseEndpoint(entry) ?? []), ...named, ...this.#servers];
+    const routes = endpoints
+      .filter(({ host }) => isLoopbackHost(host))
+      .map((endpoint) => ({ endpoint, proxy: null, addresses: this.#permitted(endpoint, fixedAddresses(endpoint.host) ?? []) }))
+      .filter(({ addresses }) => addresses.length > 0);
+    return routes.filter((route) => route === routes.find(({ endpoint }) => endpoint.port === route.endpoint.port));
+  }
+
+  /**
+   * Looks a host up once, and returns the way to its permitted addresses.
+   *
+   * @throws HostRejectedError, OperatorProxyError, NodeJS.ErrnoException
+   */
+  async route(endpoint: Endpoint, scheme: "http" | "https"): Promise<Route> {
+    const { named = [], proxySources } = this.#options;
+    const fixed = fixedAddresses(endpoint.host);
+    const isListed = this.#rules.permitsName(endpoint);
+    const isService = includes(named, endpoint) || includes(this.#servers, endpoint);
+    if (fixed === null && !isListed && !isService) throw new HostRejectedError(this.#options, endpoint);
+    const proxy = operatorProxyFor(proxySources, scheme, endpoint);
+    const limitMs = proxy === null ? LOOKUP_MS : PROXIED_LOOKUP_MS;
+    const found = fixed ?? (await waitAtMost(this.#lookup.addressesOf(endpoint.host), limitMs)) ?? [];
+    if (found.length === 0) {
+      if (proxy === null) throw Object.assign(new Error(`${endpoint.host} is unknown.`), { code: "ENOTFOUND" });
+      if (!isListed) throw new HostRejectedError(this.#options, endpoint);
+      return { endpoint, proxy };
+    }
+    const addresses = this.#permitted(endpoint, found, fixed !== null || isListed);
+    // Services in the operator's own network are reached directly, as they are without a sandbox.
+    const isDirect = proxy === null || found.every(isLoopbackHost) || (isService && !found.some(isPublicAddress));
+    // The operator's proxy chooses an address by itself.
+    if (addresses.length >= (isDirect ? 1 : found.length)) return { endpoint, proxy: isDirect ? null : proxy, addresses };
+    const rejected = found.find((address) => !addresses.includes(address));
+    throw new HostRejectedError(this.#options, endpoint, fixed !== null || isListed ? rejected : undefined);
+  }
+
+  /** @param isListed false for a name that `hosts` do not permit, so that their ranges do not apply to it */
+  #permitted(endpoint: Endpoint, addresses: readonly string[], isListed = true): string[] {
+    const { named = [], gatewayPort } = this.#options;
+    const own = ownAddresses();
+    return addresses.filter((address) => {
+      const isOwn = isLoopbackHost(address) || own.includes(address);
+      if (isListed && this.#rules.permitsAddress(endpoint, address, isOwn)) return true;
+      if (isOwn && endpoint.port === gatewayPort) return false;
+      if (includes(this.#servers, endpoint) && this.#networks.includes(address)) return true;
+      return includes(named, endpoint) && (isOwn || !isPublicAddress(address));
+    });
+  }
+}
+
+/** Returns the addresses of a host that needs no look-up; null for other names. */
+function fixedAddresses(host: string): string[] | null {
+  if (isIP(host) !== 0) return [host];
+  return isLoopbackHost(host) ? ["127.0.0.1", "::1"] : null;
+}
+
+function includes(endpoints: readonly Endpoint[], endpoint: Endpoint): boolean {
+  return endpoints.map(formatEndpoint).includes(formatEndpoint(endpoint));
+}
+
+function ownAddresses(): string[] {
+  return Object.values(networkInterfaces()).flatMap((all = []) => all.flatMap(({ address }) => canonicalAddress(address) ?? []));
+}

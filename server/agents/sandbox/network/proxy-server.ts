@@ -1,0 +1,134 @@
+import { once } from "node:events";
+import { type ClientRequest, createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { Socket } from "node:net";
+import type { Duplex } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import { type Endpoint, endpointOf, parseEndpoint } from "../../../core/security/endpoint.ts";
+import { closeSignal, IDLE_MS, splice } from "./connections.ts";
+import { OperatorProxyError } from "./operator-proxy.ts";
+import { connectBy, type Route, requestBy, schemeOf } from "./outgoing.ts";
+import { endToEndHeaders, failureOf, failureResponse, type ProxyFailure, responseHead } from "./proxy-messages.ts";
+
+/** Maximum size of the headers of a request in bytes. */
+const MAX_HEADER_BYTES = 65_536;
+/** Maximum time in ms until the headers of a request are complete. */
+const HEADERS_MS = 60_000;
+/** An absolute URL as the target of a request. The group is its path and query. */
+const TARGET = /^(?:http|ws)s?:\/\/[^/?#\\]+([/?][^#]*)?$/i;
+
+const NOT_A_PROXY_REQUEST = { status: 400, message: "This is the sandbox's proxy. Send CONNECT host:port, or an absolute http URL." };
+
+/** Returns the way to a destination. @throws HostRejectedError */
+export type Router = (endpoint: Endpoint, scheme: "http" | "https") => Promise<Route>;
+
+/** An HTTP proxy for tunnels, plain requests and upgrades. It never reads TLS. Each connection serves one request. */
+export class ProxyServer {
+  readonly #route: Router;
+  /** The timers of the connections whose request has not yet arrived. */
+  readonly #waiting = new WeakMap<Duplex, NodeJS.Timeout>();
+  readonly #server = createServer({ maxHeaderSize: MAX_HEADER_BYTES, requestTimeout: 0, requireHostHeader: false });
+
+  constructor(route: Router) {
+    this.#route = route;
+    this.#server.on("connect", (request, inner, head) => this.#serve(request, inner, () => this.#tunnel(request, inner, head)));
+    this.#server.on("upgrade", (request, inner, head) => this.#serve(request, inner, () => this.#upgrade(request, inner, head)));
+    this.#server.on("request", (request, response) => this.#serve(request, request.socket, () => this.#forward(request, response)));
+  }
+
+  accept(connection: Duplex): void {
+    const timer = setTimeout(() => connection.destroy(), HEADERS_MS).unref();
+    connection.once("close", () => clearTimeout(timer));
+    this.#waiting.set(connection, timer);
+    this.#server.emit("connection", connection);
+  }
+
+  /** @param handle resolves when the response has begun, so that a failure can no longer be sent */
+  #serve(request: IncomingMessage, inner: Duplex, handle: () => Promise<void>): void {
+    clearTimeout(this.#waiting.get(inner));
+    // Pipelined requests would each open a connection, beyond the session's limit.
+    if (!this.#waiting.delete(inner)) return void inner.destroy();
+    const fail = (failure: ProxyFailure) => {
+      request.resume();
+      inner.end(Buffer.from(failureResponse(failure))).resume();
+    };
+    const endpoint = request.method === "CONNECT" ? parseEndpoint(request.url ?? "") : targetOf(request)?.endpoint;
+    if (!endpoint) fail(NOT_A_PROXY_REQUEST);
+    else handle().catch((error: unknown) => fail(failureOf(error, endpoint)));
+  }
+
+  async #tunnel(request: IncomingMessage, inner: Duplex, head: Buffer): Promise<void> {
+    const route = await this.#route(parseEndpoint(request.url ?? "") as Endpoint, "https");
+    const outer = await connectBy(route, closeSignal(inner));
+    inner.write(Buffer.from("HTTP/1.1 200 Connection established\r\n\r\n"));
+    outer.write(head);
+    splice(inner, outer);
+  }
+
+  async #forward(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { outgoing, route } = await this.#open(request, endToEndHeaders(request));
+    // Not `pipeline`: a server may answer before it has read the body, and that answer must still arrive.
+    request.pipe(outgoing);
+    outgoing.on("upgrade", (_answer, outer) => {
+      for (const connection of [outer, request.socket]) connection.destroy();
+    });
+    const [answer] = (await once(outgoing, "response")) as [IncomingMessage];
+    checkProxyAnswer(route, answer);
+    // Node.js chooses the framing that the client understands.
+    const { "transfer-encoding": _framing, ...headers } = endToEndHeaders(answer);
+    response.writeHead(answer.statusCode ?? 502, answer.statusMessage, { ...headers, connection: "close" }).flushHeaders();
+    pipeline(answer, response).catch(() => request.socket.destroy());
+  }
+
+  async #upgrade(request: IncomingMessage, inner: Duplex, head: Buffer): Promise<void> {
+    // Bytes after the headers pass only once the server has agreed to the new protocol.
+    const { "content-length": _length, "transfer-encoding": _framing, ...headers } = endToEndHeaders(request);
+    const { outgoing, route } = await this.#open(request, { ...headers, connection: "upgrade", upgrade: request.headers.upgrade ?? "" });
+    const answered = Promise.race([once(outgoing, "upgrade"), once(outgoing.end(), "response")]);
+    const [answer, outer, outerHead] = (await answered) as [IncomingMessage, Socket?, Buffer?];
+    checkProxyAnswer(route, answer);
+    const { "transfer-encoding": _encoding, ...answerHeaders } = endToEndHeaders(answer);
+    if (outer === undefined) {
+      inner.write(responseHead(answer, { ...answerHeaders, connection: ["close"] }));
+      return void pipeline(answer, inner.resume()).catch(() => undefined);
+    }
+    inner.write(responseHead(answer, { ...answerHeaders, connection: ["upgrade"], upgrade: [answer.headers.upgrade ?? ""] }));
+    inner.write(outerHead);
+    outer.allowHalfOpen = true;
+    outer.write(head);
+    splice(inner, outer);
+  }
+
+  async #open(request: IncomingMessage, given: Record<string, string | string[]>): Promise<{ outgoing: ClientRequest; route: Route }> {
+    const { url, path, endpoint } = targetOf(request) as Target;
+    const route = await this.#route(endpoint, schemeOf(url));
+    // This server has answered `Expect` already.
+    const { expect: _expect, host: _host, ...headers } = given;
+    const signal = closeSignal(request.socket);
+    signal.throwIfAborted();
+    const outgoing = requestBy(route, url, { method: request.method, path, headers, signal, timeout: IDLE_MS });
+    outgoing.on("timeout", () => outgoing.destroy()).on("error", () => undefined);
+    return { outgoing, route };
+  }
+}
+
+interface Target {
+  /** The origin alone. */
+  readonly url: URL;
+  /** Path and query as the client has spelled them. */
+  readonly path: string;
+  readonly endpoint: Endpoint;
+}
+
+function targetOf({ url: text = "" }: IncomingMessage): Target | null {
+  const [matched, rest = ""] = TARGET.exec(text) ?? [];
+  const url = matched === undefined ? null : URL.parse(text.replace(/^ws/i, "http"));
+  const endpoint = url && endpointOf(url);
+  return url && endpoint && { url: new URL(url.origin), path: rest.startsWith("/") ? rest : `/${rest}`, endpoint };
+}
+
+/** @throws OperatorProxyError if the operator's proxy asks for credentials, which programs in the sandbox cannot supply */
+function checkProxyAnswer({ proxy }: Route, answer: IncomingMessage): void {
+  if (proxy === null || answer.statusCode !== 407) return;
+  answer.destroy();
+  throw new OperatorProxyError("The operator's proxy rejects the gateway's credentials (HTTP 407).");
+}

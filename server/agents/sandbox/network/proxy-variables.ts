@@ -1,0 +1,31 @@
+import type { Environment } from "../../process/process-environment.ts";
+import type { Variables } from "./operator-proxy.ts";
+
+/** Hosts that programs reach without the proxy: the sandbox's own loopback, with its relayed ports. */
+const INNER_HOSTS = "localhost,127.0.0.1,::1,0.0.0.0,.localhost";
+/** Variables in which tools look for a proxy. */
+const PROXY = /^(https?|all|ftp|wss?|grpc|pip|cargo_http|npm_config(_https?)?|(yarn|global_agent)(_https?)?)_proxy$/i;
+const NO_PROXY = /^(no_proxy|no_grpc_proxy|npm_config_noproxy|global_agent_no_proxy)$/i;
+
+/** Variables with certificates to trust. Programs need the gateway's if the operator's proxy inspects TLS. */
+const CERTIFICATE_VARIABLES = ["NODE_EXTRA_CA_CERTS", "SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE", "GIT_SSL_CAINFO"];
+
+/** Whether a variable names a proxy or the exceptions from it. */
+export function isProxyVariable(name: string): boolean {
+  return PROXY.test(name) || NO_PROXY.test(name);
+}
+
+/** Returns the environment with the session's proxy in place of any other, which is out of reach and may have credentials. Pure. */
+export function withProxy(environment: Environment, port: number): Environment {
+  const usual = ["HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY"].flatMap((name) => [name, name.toLowerCase()]);
+  // Yarn 2 and later read only their own variables.
+  const names = [...usual, "YARN_HTTP_PROXY", "YARN_HTTPS_PROXY", ...Object.keys(environment).filter(isProxyVariable)];
+  const values = names.map((name) => [name, NO_PROXY.test(name) ? INNER_HOSTS : `http://127.0.0.1:${port}`]);
+  return { ...environment, ...Object.fromEntries(values), NODE_USE_ENV_PROXY: "1" };
+}
+
+/** Returns the gateway's `CERTIFICATE_VARIABLES` if it has a proxy. Pure. */
+export function proxyCertificates(gateway: Variables): Environment {
+  if (!gateway["https_proxy"] && !gateway["HTTPS_PROXY"]) return {};
+  return Object.fromEntries(CERTIFICATE_VARIABLES.flatMap((name) => (gateway[name] ? [[name, gateway[name]]] : [])));
+}

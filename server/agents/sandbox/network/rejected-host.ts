@@ -1,0 +1,52 @@
+import { isIP } from "node:net";
+import { type Endpoint, formatEndpoint } from "../../../core/security/endpoint.ts";
+import { isLoopbackHost, isPrivateAddress, isPublicAddress } from "../../../core/security/public-address.ts";
+import type { AgentEvent } from "../../runtime/agent-runtime.ts";
+
+const WEB_PORTS = [80, 443];
+
+/** The list of hosts that applies to a session. */
+export interface HostsSetting {
+  readonly hosts: readonly string[];
+  /** Whether the agent's entry sets it, in place of `SANDBOX_HOSTS`. */
+  readonly hasOwnHosts?: boolean | undefined;
+}
+
+/** The rules of a sandbox reject a destination. The message names the setting that permits it. */
+export class HostRejectedError extends Error {
+  override readonly name = "HostRejectedError";
+  readonly endpoint: Endpoint;
+  readonly notice: Extract<AgentEvent, { type: "agent.notice" }>;
+
+  /** @param address the address that was rejected; undefined if the name was */
+  constructor(setting: HostsSetting, endpoint: Endpoint, address?: string) {
+    const host = formatEndpoint(endpoint);
+    const title = `The sandbox rejected a connection to ${host}.`;
+    const description = `${cautionFor(address)}The operator can permit it ${remedy(setting, entryFor(endpoint, address))}`;
+    super(`${title} ${description}`);
+    this.endpoint = endpoint;
+    this.notice = { type: "agent.notice", severity: "warning", code: "HOST_NOT_PERMITTED", host, title, description };
+  }
+}
+
+/** Returns the narrowest entry that permits a destination. */
+function entryFor({ host, port }: Endpoint, address: string | undefined): string {
+  if (address === undefined) return WEB_PORTS.includes(port) ? host : formatEndpoint({ host, port });
+  const isNameEnough = isIP(host) !== 0 || isLoopbackHost(host) || isPublicAddress(address) || isPrivateAddress(address);
+  return formatEndpoint({ host: isNameEnough ? host : address, port });
+}
+
+/** Shows a whole value only if it reveals no other host of the operator. */
+function remedy({ hosts, hasOwnHosts }: HostsSetting, entry: string): string {
+  const kept = hosts.filter((each) => each !== "none");
+  const isShort = kept.every((each) => each === "public");
+  if (!hasOwnHosts) return isShort ? `with SANDBOX_HOSTS=${[...kept, entry].join(",")}` : `by adding ${entry} to SANDBOX_HOSTS.`;
+  const how = isShort ? `with ${JSON.stringify([...kept, entry])} as` : `by adding "${entry}" to`;
+  return `${how} sandbox.hosts of the agent's entry, which replaces SANDBOX_HOSTS.`;
+}
+
+function cautionFor(address: string | undefined): string {
+  if (address === undefined || isPublicAddress(address)) return "";
+  if (isLoopbackHost(address)) return "It leads to the gateway's machine. ";
+  return isPrivateAddress(address) ? "It is in a private network. " : "It is a reserved address, at which clouds may serve credentials. ";
+}

@@ -1,0 +1,17 @@
+import { endpointOf } from "../../../core/security/endpoint.ts";
+import { restrictedRequest, type StreamingFetch, streamingFetch } from "../../../core/security/restricted-fetch.ts";
+import type { AgentProvisions } from "../../runtime/agent-runtime.ts";
+import { NetworkPolicy } from "./network-policy.ts";
+import { type RequestOptions, requestBy, schemeOf } from "./outgoing.ts";
+
+/** Returns the `fetch` with which the gateway reaches a session's MCP servers. It obeys the rules that the session's programs obey. */
+export function serverFetch(provisions: AgentProvisions, servers = provisions.mcpServers ?? []): StreamingFetch {
+  const { isolation, networks = [] } = provisions;
+  if (isolation === undefined || isolation.sharesNetwork) return streamingFetch(restrictedRequest(networks));
+  const policy = new NetworkPolicy({ ...provisions, ...isolation, servers, proxySources: [process.env] });
+  return streamingFetch(async (url, options) => {
+    const endpoint = endpointOf(url);
+    if (endpoint === null) throw new Error("Its URL has no valid host.");
+    return requestBy(await policy.route(endpoint, schemeOf(url)), url, options as RequestOptions);
+  });
+}

@@ -1,0 +1,123 @@
+import type { Duplex } from "node:stream";
+import type { McpServer } from "@agentclientprotocol/sdk";
+import type { AgentConfig } from "../../../../generated/gateway/types.ts";
+import { type Endpoint, formatEndpoint } from "../../../core/security/endpoint.ts";
+import type { Resolve } from "../../../core/security/restricted-fetch.ts";
+import { readIfExists } from "../../../core/util/missing-files.ts";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { knownAgentOf } from "../../known-agents.ts";
+import type { Isolation } from "../../process/isolation.ts";
+import type { Command } from "../../process/process-group.ts";
+import type { AgentContext, AgentEvent, AgentProvisions } from "../../runtime/agent-runtime.ts";
+import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
+import { closeSignal, splice } from "./connections.ts";
+import { namedEndpoints } from "./named-endpoints.ts";
+import { NetworkPolicy } from "./network-policy.ts";
+import type { Variables } from "./operator-proxy.ts";
+import { connectBy, proxySources, type Route } from "./outgoing.ts";
+import { ProxyServer } from "./proxy-server.ts";
+import { proxyCertificates, withProxy } from "./proxy-variables.ts";
+import { HostRejectedError } from "./rejected-host.ts";
+
+/** Maximum number of rejected hosts that a sandbox writes to the log. */
+const MAX_LOGGED = 20;
+
+export interface SessionNetworkOptions extends Pick<AgentContext, "warn"> {
+  readonly entry: AgentConfig | undefined;
+  readonly isolation: Isolation;
+  readonly provisions: AgentProvisions;
+  /** MCP servers of the editor that has opened the session. */
+  readonly mcpServers?: readonly McpServer[];
+  readonly report: (event: AgentEvent) => void;
+  /** See `namedEndpoints`. */
+  readonly isReplaced?: (variable: string) => boolean;
+  /** The gateway's environment. */
+  readonly gateway?: Variables;
+  readonly resolve?: Resolve;
+}
+
+/** The only ways out of a sandbox: its proxy, and relays to ports of the machine's loopback. The runner limits the connections of each. */
+export class SessionNetwork implements SandboxPart {
+  readonly #options: SessionNetworkOptions;
+  readonly #gateway: Variables;
+  readonly #policy: NetworkPolicy;
+  readonly #proxy = new ProxyServer((endpoint, scheme) => this.#route(endpoint, scheme));
+  readonly #connections = new Set<Duplex>();
+  readonly #logged = new Set<string>();
+  #port = 0;
+
+  constructor(options: SessionNetworkOptions) {
+    const { entry, isolation, provisions, mcpServers = [], isReplaced, gateway = process.env, resolve } = options;
+    this.#options = options;
+    this.#gateway = gateway;
+    this.#policy = new NetworkPolicy({
+      ...provisions,
+      ...isolation,
+      named: namedEndpoints(entry, gateway, isReplaced),
+      servers: [...(provisions.mcpServers ?? []), ...mcpServers],
+      proxySources: proxySources(entry, gateway),
+      resolve,
+    });
+  }
+
+  async open(sandbox: OpenSandbox): Promise<void> {
+    const { gitProxy } = this.#options.provisions;
+    const relays = new Map(this.#policy.loopbackRoutes().map((route) => [route.endpoint.port, async () => route]));
+    if (gitProxy !== undefined) relays.set(gitProxy.port, () => routeByFile(gitProxy.file));
+    // The relays come first, because their ports are fixed.
+    await Promise.all([...relays].map(([port, route]) => this.#relay(sandbox, port, route)));
+    this.#port = await sandbox.listen(0, (inner) => this.#proxy.accept(this.#track(inner)));
+  }
+
+  adapt(command: Command): Command {
+    // Other launchers have their own files.
+    const certificates = this.#options.isolation.launcher.kind === "bubblewrap" ? proxyCertificates(this.#gateway) : {};
+    return { ...command, env: withProxy({ ...certificates, ...command.env }, this.#port) };
+  }
+
+  async close(): Promise<void> {
+    for (const connection of this.#connections) connection.destroy();
+  }
+
+  async #relay(sandbox: OpenSandbox, port: number, route: () => Promise<Route>): Promise<void> {
+    const pass = async (inner: Duplex) => splice(inner, await connectBy(await route(), closeSignal(inner)));
+    try {
+      await sandbox.listen(port, (inner) => void pass(this.#track(inner)).catch(() => inner.destroy()));
+    } catch (error) {
+      this.#options.warn("relaying a port into a sandbox failed", { port, error });
+      const description = "A sandbox cannot listen below port 1024. The operator can move the service, or set SANDBOX_HOSTS=host.";
+      const title = `Port ${port} of the gateway's machine is not available in the sandbox.`;
+      this.#options.report({ type: "agent.notice", severity: "warning", title, ...(port < 1024 && { description }) });
+    }
+  }
+
+  #track(connection: Duplex): Duplex {
+    this.#connections.add(connection);
+    return connection.on("error", () => undefined).once("close", () => this.#connections.delete(connection));
+  }
+
+  async #route(endpoint: Endpoint, scheme: "http" | "https"): Promise<Route> {
+    try {
+      return await this.#policy.route(endpoint, scheme);
+    } catch (error) {
+      if (error instanceof HostRejectedError) this.#rejected(error);
+      throw error;
+    }
+  }
+
+  #rejected({ endpoint, notice }: HostRejectedError): void {
+    const { entry, report, warn } = this.#options;
+    if (!(entry && knownAgentOf(entry)?.optionalHosts?.includes(endpoint.host))) report(notice);
+    const host = formatEndpoint(endpoint);
+    if (this.#logged.has(host) || this.#logged.size >= MAX_LOGGED) return;
+    this.#logged.add(host);
+    warn("sandbox rejected a host", { host });
+  }
+}
+
+/** Reads the current port of a service, because another program may have taken the former one while the gateway restarted. */
+async function routeByFile(file: string): Promise<Route> {
+  const { port } = Object(parsedJson((await readIfExists(file)) ?? "")) as { port?: unknown };
+  if (typeof port !== "number") throw new Error("The file of the service has no port.");
+  return { endpoint: { host: "127.0.0.1", port }, proxy: null };
+}

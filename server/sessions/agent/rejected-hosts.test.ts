@@ -1,0 +1,24 @@
+import { expect, test } from "vitest";
+import type { AgentEvent } from "../../agents/runtime/agent-runtime.ts";
+import { SandboxReports } from "./sandbox-reports.ts";
+
+test("each turn shows a rejected host once, and only the first five, including those from before it", () => {
+  let shown: AgentEvent[] | undefined;
+  const reports = new SandboxReports(() => shown && { emit: (event) => void shown?.push(event) });
+  const reject = (hosts: string) => {
+    for (const host of hosts) reports.report({ type: "agent.notice", severity: "warning", title: "", code: "HOST_NOT_PERMITTED", host });
+  };
+  const turn = (hosts: string) => {
+    shown = [];
+    reports.flush();
+    reject(hosts);
+    const seen = shown.map((event) => ("host" in event ? event.host : "+")).join("");
+    shown = undefined;
+    return seen;
+  };
+
+  expect(turn("aab")).toBe("ab");
+  reject("a".repeat(50));
+  expect(turn("abcdefgha")).toBe("abcde+");
+  expect(turn("h")).toBe("h");
+});
