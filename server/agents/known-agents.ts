@@ -72,6 +72,28 @@ export interface KnownAgent {
   /** `_meta` of the client's capabilities without which `session/delete` only archives a session. */
   readonly deletionMeta?: Readonly<Record<string, unknown>>;
   readonly fork?: ForkFacts;
+  readonly home: HomeFacts;
+}
+
+/** Files of an agent in the home folder. All paths are relative to it. */
+export interface HomeFacts {
+  /** Environment variable that replaces `variableFolder`. */
+  readonly variable: string;
+  readonly variableFolder: string;
+  /** Environment variables with a key for its model. */
+  readonly keyVariables: readonly string[];
+  /** Files in which it stores a sign-in or a key, and refreshes its tokens. */
+  readonly signIn: readonly string[];
+  /** Fields of other JSON files that select, describe or contain a sign-in or a key. Dots separate the names. */
+  readonly signInFields?: Readonly<Record<string, readonly string[]>>;
+  /** Files with keys that it only reads. */
+  readonly keyFiles?: readonly string[];
+  /** Files with its user's settings and instructions. */
+  readonly settings: readonly string[];
+  /** Folders with all that it stores about conversations. */
+  readonly data: readonly string[];
+  /** Folders that it needs for `session/fork`. */
+  readonly conversations?: readonly string[];
 }
 
 /** Folders in which an agent stores the sessions of each workspace. */
@@ -129,6 +151,19 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     taskListMethod: "_claude/sdkMessage",
     holdsGuidance: true,
     fork: { countsCostFromZero: true },
+    home: {
+      variable: "CLAUDE_CONFIG_DIR",
+      variableFolder: ".claude",
+      keyVariables: ["ANTHROPIC_API_KEY", "ANTHROPIC_AUTH_TOKEN", "CLAUDE_CODE_OAUTH_TOKEN"],
+      signIn: [".claude/.credentials.json"],
+      signInFields: {
+        ".claude.json": ["oauthAccount", "primaryApiKey"],
+        ".claude/settings.json": ["apiKeyHelper", "env.ANTHROPIC_API_KEY", "env.ANTHROPIC_AUTH_TOKEN", "env.CLAUDE_CODE_OAUTH_TOKEN"],
+      },
+      settings: [".claude/settings.json", ".claude/CLAUDE.md"],
+      data: [".claude"],
+      conversations: [".claude/projects"],
+    },
   },
   {
     programs: ["codex", "codex-acp"],
@@ -145,6 +180,15 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     failureNotification: { params: { update: { _meta: { codex: { threadStatus: { type: "systemError" } } } } } },
     deletionMeta: { jetbrains: { air: { version: 1, capabilities: ["sessionIndex"] } } },
     fork: { sharedHistoryMessage: "forked history still references it" },
+    home: {
+      variable: "CODEX_HOME",
+      variableFolder: ".codex",
+      keyVariables: ["OPENAI_API_KEY", "CODEX_API_KEY"],
+      signIn: [".codex/auth.json"],
+      settings: [".codex/config.toml", ".codex/AGENTS.md"],
+      data: [".codex"],
+      conversations: [".codex/sessions"],
+    },
   },
   {
     programs: ["opencode", "opencode-ai"],
@@ -156,6 +200,14 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     deleteCommand: { replaces: "acp", args: ["session", "delete"], notFoundMessage: "Session not found" },
     holdsGuidance: true,
     fork: { staysInFolder: true },
+    home: {
+      variable: "XDG_DATA_HOME",
+      variableFolder: ".local/share",
+      keyVariables: ["OPENCODE_API_KEY", "OPENROUTER_API_KEY"],
+      signIn: [".local/share/opencode/auth.json"],
+      settings: [".config/opencode/opencode.json", ".config/opencode/opencode.jsonc", ".config/opencode/AGENTS.md"],
+      data: [".local/share/opencode"],
+    },
   },
   {
     programs: ["gemini", "gemini-cli"],
@@ -177,8 +229,27 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     readsErrorsAsTextUntil: "0.72.0",
     holdsGuidance: true,
     forgetsCancelledPrompt: true,
+    home: {
+      variable: "GEMINI_CLI_HOME",
+      variableFolder: "",
+      keyVariables: ["GEMINI_API_KEY", "GOOGLE_API_KEY"],
+      signIn: [".gemini/oauth_creds.json", ".gemini/google_accounts.json", ".gemini/gemini-credentials.json"],
+      signInFields: { ".gemini/settings.json": ["security.auth"] },
+      keyFiles: [".gemini/.env"],
+      settings: [".gemini/settings.json", ".gemini/GEMINI.md"],
+      data: [".gemini/tmp", ".gemini/history"],
+    },
   },
 ];
+
+export const KNOWN_HOMES: readonly HomeFacts[] = KNOWN_AGENTS.map(({ home }) => home);
+
+/** Returns the files that the program of an entry may use: those of all known agents if it is unknown, because it may wrap one. Pure. */
+export function homeFactsOf(entry: AgentConfig): readonly HomeFacts[] {
+  if (entry.runtime !== "acp") return [];
+  const known = knownAgentOf(entry);
+  return known === undefined ? KNOWN_HOMES : [known.home];
+}
 
 /** Recognizes the program of an entry in the catalogue by its command line. Pure. */
 export function knownAgentOf(entry: AgentConfig): KnownAgent | undefined {

@@ -18,6 +18,7 @@ import { settingsModule } from "../features/settings/settings-module.ts";
 import { skillsModule } from "../features/skills/skills-module.ts";
 import { tenantsModule } from "../features/tenants/tenants-module.ts";
 import { uploadsModule } from "../files/uploads/uploads-module.ts";
+import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
 import { peopleModule } from "../identity/people/people-module.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
 import { createSessionParts } from "../sessions/session-parts.ts";
@@ -64,7 +65,14 @@ export async function createModules(core: Core, port: number, connections: () =>
   const integrations = use("integrations", integrationsModule, parts, changeRepository);
   const skills = use("skills", skillsModule, parts, settings);
   const credentials = use("credentials", credentialsModule, parts, people, settings);
-  const sessions = use("sessions", sessionsModule, parts, { people, settings, integrations, credentials: credentials.store });
+  const developerTenant = core.config.devMode ? DEVELOPER.tenantId : null;
+  const sessions = use("sessions", sessionsModule, parts, {
+    developerTenant,
+    people,
+    settings,
+    integrations,
+    credentials: credentials.store,
+  });
   const audit = use("audit", auditModule, sessions, settings);
   const notifications = use("notifications", notificationsModule, sessions, people, settings);
   const automations = use("automations", automationsModule, sessions, people, settings);

@@ -10,6 +10,7 @@ import { CreditLedger } from "../billing/credit-ledger.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import { Uploads } from "../files/uploads/uploads.ts";
 import { ActivityFeed } from "./activity/activity-feed.ts";
+import { agentOutdater, type OutdateAgents } from "./agent/outdate-agents.ts";
 import { Provisions } from "./agent/provisions.ts";
 import { AgentHosts, type HostKeeper } from "./hosting/agent-hosts.ts";
 import { Broadcaster } from "./log/broadcaster.ts";
@@ -40,6 +41,7 @@ export interface SessionParts {
   activity: ActivityFeed;
   uploads: Uploads;
   provisions: Provisions;
+  outdateAgents: OutdateAgents;
   hosts: AgentHosts;
 }
 
@@ -128,6 +130,7 @@ export function createSessionParts(
     activity,
     uploads,
     provisions,
+    outdateAgents: agentOutdater(directory, gateways, log),
     hosts,
   };
 }

@@ -10,6 +10,7 @@ import { AgentSignIns } from "./agent/agent-sign-ins.ts";
 import { AgentSignInsOperations } from "./agent/agent-sign-ins-operations.ts";
 import { CopyRemover } from "./agent/copy-remover.ts";
 import { OfferedSettings } from "./agent/offered-settings.ts";
+import { SessionHomes } from "./agent/session-homes.ts";
 import { EventStreams } from "./event-streams.ts";
 import { HistoryService } from "./history/history-service.ts";
 import { AgentMcpServersOperations, SessionMcpServersOperations } from "./mcp/mcp-operations.ts";
@@ -36,6 +37,8 @@ export interface Sessions extends SessionParts {
 
 /** The services that sessions need from modules of higher layers. */
 export interface SessionsModuleOptions {
+  /** See `SessionHomesOptions`. */
+  readonly developerTenant: string | null;
   readonly people: { memberOf(tenantId: string, userId: string): Promise<Member | null> };
   readonly settings: Pick<SessionsServiceOptions, "defaultsOf"> & {
     readonly configuration: { forgetSession(tenantId: string, sessionId: string): Promise<void> };
@@ -52,14 +55,17 @@ export interface SessionsModuleOptions {
 export function sessionsModule(
   { storage, platform, gateways, config, secrets, log, now }: ModuleContext,
   parts: SessionParts,
-  { people, settings, integrations, credentials }: SessionsModuleOptions,
+  { developerTenant, people, settings, integrations, credentials }: SessionsModuleOptions,
 ) {
   const { catalogue, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
   const { layout } = storage;
   const checks = new AgentChecks({ catalogue, provisions, layout, now });
-  const copies = new CopyRemover({ storage, checks, gateways, now, log });
+  const inheritsHome = config.devMode || parts.sandboxPolicy.isEarlierInstallation;
+  const homes = new SessionHomes({ layout, catalogue, developerTenant, inheritsHome, env: process.env, now, log });
+  const copies = new CopyRemover({ storage, checks, homes, gateways, now, log });
   const mcpServers = new McpServers({ storage, store: new McpServerStore(storage, secrets), catalogue, networks: config.webhookNetworks });
   provisions.add(mcpServers.provide);
+  provisions.add(homes.provide);
   const sessions = new SessionsService({
     storage,
     sessions: directory,
@@ -118,6 +124,7 @@ export function sessionsModule(
     },
     messages: { sessions, activity: new ActivityService(activity), turns, settings: new SettingsService(), history, files, restoring },
     jobs: [copies.job],
+    sweep: (tenantIds) => homes.sweep(tenantIds),
     stop: () => signIns.close(),
     encryptedColumns: [MCP_SECRETS],
     auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "name" }],

@@ -1,23 +1,30 @@
-import { readdir, readFile, rm } from "node:fs/promises";
+import { readdir, realpath } from "node:fs/promises";
 import { homedir } from "node:os";
-import { basename, join, sep } from "node:path";
+import { posix, sep } from "node:path";
+import { nullIfMissing, nullIfOutside, withFolder } from "../../files/workspace/workspace-path.ts";
+import { readHomeFile, removeFromHome } from "../home/home-files.ts";
 import type { ProjectFolders } from "../known-agents.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { AgentCopies } from "../runtime/agent-runtime.ts";
 
 /**
  * Removes the files in which an agent has stored its copies. After a rewind, the folders of the workspace stay, because the agent may
- * already use them for a new session.
+ * already use them for a new session. Follows no link out of the agent's home.
  *
  * @param environment environment of the agent
  */
 export async function removeProjectFiles(folders: ProjectFolders, environment: Environment, { ids, session }: AgentCopies): Promise<void> {
   if (session === undefined) return;
-  const home = environment[folders.homeVariable] || environment["HOME"] || homedir();
-  const isOfCopy = (path: string) => ids.some((id) => basename(path).includes(id.slice(0, folders.idLength)));
-  for (const folder of await foldersOf(folders, home, session.id)) {
-    const paths = session.isDeleted ? [""] : (await readdir(folder, { recursive: true })).filter(isOfCopy);
-    for (const path of paths) await rm(join(folder, path), { recursive: true, force: true });
+  const named = environment[folders.homeVariable] || environment["HOME"] || homedir();
+  const home = (await realpath(named).catch(nullIfMissing)) ?? named;
+  const isOfCopy = (path: string) => ids.some((id) => posix.basename(path).includes(id.slice(0, folders.idLength)));
+  const found = await foldersOf(folders, home, session.id);
+  for (const folder of found) {
+    if (session.isDeleted) await removeFromHome(home, folder);
+    for (const { path, isFolder } of await entriesOf(home, folder)) {
+      if (isOfCopy(path)) await removeFromHome(home, path);
+      else if (isFolder) found.push(path);
+    }
   }
 }
 
@@ -25,11 +32,15 @@ export async function removeProjectFiles(folders: ProjectFolders, environment: E
 async function foldersOf({ parents, marker }: ProjectFolders, home: string, sessionId: string): Promise<string[]> {
   const found: string[] = [];
   for (const parent of parents) {
-    for (const name of await readdir(join(home, parent)).catch(() => [])) {
-      const folder = join(home, parent, name);
-      const workspace = await readFile(join(folder, marker), "utf8").catch(() => "");
-      if (workspace.split(sep).includes(sessionId)) found.push(folder);
+    for (const { path } of await entriesOf(home, parent)) {
+      const workspace = await readHomeFile(home, posix.join(path, marker));
+      if (workspace?.split(sep).includes(sessionId)) found.push(path);
     }
   }
   return found;
+}
+
+async function entriesOf(home: string, folder: string): Promise<{ path: string; isFolder: boolean }[]> {
+  const entries = await withFolder(home, folder, {}, ({ location }) => readdir(location, { withFileTypes: true })).catch(nullIfOutside);
+  return (entries ?? []).map((entry) => ({ path: posix.join(folder, entry.name), isFolder: entry.isDirectory() }));
 }

@@ -39,10 +39,20 @@ export interface Isolation {
   readonly limits: SandboxLimits;
 }
 
+/** A file of a private home that is copied from elsewhere. */
+export interface HomeFile {
+  /** Path in the home. */
+  readonly path: string;
+  /** The original, as a path in a folder that no link may leave. It need not exist. */
+  readonly source: { readonly folder: string; readonly path: string };
+}
+
 /** Home folder of a session's programs. */
 export interface PrivateHome {
   /** Absolute path. The folder exists. */
   readonly path: string;
-  /** Files and folders outside of it that its programs need in a sandbox, such as a shared sign-in. */
+  /** Files and folders outside of it that its programs need in a sandbox, such as the cache for packages. */
   readonly mounts: readonly Mount[];
+  /** Sign-in files that it has while programs run, in place of those that known agents have stored. Absent if it stays as it is. */
+  readonly signIns?: readonly HomeFile[];
 }

@@ -139,6 +139,13 @@ export interface AgentProvisions {
   readonly isolation?: Isolation | undefined;
   /** Absent if the session's programs use the gateway's home folder. */
   readonly home?: PrivateHome | undefined;
+  /**
+   * Folder with the agent's sign-in, laid out like a home (see `HomeFacts`). Refreshed tokens are written back to it. It replaces the
+   * sign-in in the gateway's home, and is also used if the session has a key: set it only if the sign-in takes precedence.
+   */
+  readonly signInFolder?: string | undefined;
+  /** Whether the session has a key or a sign-in of its creator. It then shares no package cache with other people. */
+  readonly isPersonal?: boolean | undefined;
 }
 
 export const NO_PROVISIONS: AgentProvisions = { environment: {}, apiKey: null, secrets: [], instructions: "" };

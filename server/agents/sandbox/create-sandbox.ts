@@ -1,4 +1,5 @@
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
+import { withSignIns } from "../home/with-sign-ins.ts";
 import { NoSandbox } from "../process/no-sandbox.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentContext, AgentEvent, AgentProvisions } from "../runtime/agent-runtime.ts";
@@ -17,8 +18,8 @@ export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">
 /** Creates the sandbox of a session. It uses no resources before its first program. The caller closes it. */
 export function createSandbox(options: SandboxOptions): Sandbox {
   const { isolation, home } = options.provisions;
-  if (isolation === undefined) return new NoSandbox();
+  if (isolation === undefined) return withSignIns(new NoSandbox(), home, options.warn);
   const parts: SandboxPart[] = [];
   if (!isolation.sharesNetwork) parts.push(new SessionNetwork({ ...options, isolation }));
-  return new RunnerSandbox({ ...options, isolation, home, parts });
+  return withSignIns(new RunnerSandbox({ ...options, isolation, home, parts }), home, options.warn);
 }

@@ -120,6 +120,15 @@ export class Layout {
     return join(this.skills(tenantId), `${hash}.zip`);
   }
 
+  /** Folder with the caches of package managers. It needs no backup. */
+  get caches(): string {
+    return join(this.files, "caches");
+  }
+
+  tenantCaches(tenantId: string): string {
+    return join(this.caches, tenantId);
+  }
+
   get sessions(): string {
     return join(this.files, "sessions");
   }
@@ -145,6 +154,16 @@ export class Layout {
   /** Working folder of the agent. */
   workspace(sessionId: string): string {
     return join(this.session(sessionId), "workspace");
+  }
+
+  /** Private home folder of the agent. */
+  home(sessionId: string): string {
+    return join(this.session(sessionId), "home");
+  }
+
+  /** Data of the gateway about that folder. */
+  homeRecord(sessionId: string): string {
+    return join(this.session(sessionId), "home.json");
   }
 
   /** Data that the agent of a session stores for its next process. */

@@ -12,7 +12,7 @@ import { TenantsRotation } from "./tenants-rotation.ts";
 
 export function credentialsModule(
   { storage, gateways, secrets, modules, log, now }: ModuleContext,
-  { directory, catalogue, provisions }: SessionParts,
+  { directory, catalogue, provisions, outdateAgents }: SessionParts,
   { operators }: People,
   { configStore }: Settings,
 ) {
@@ -29,6 +29,7 @@ export function credentialsModule(
       credentials: new CredentialsOperations({
         credentials,
         usersOf: (name) => catalogue.usersOf(name).map((agentType) => `agents/${agentType}`),
+        changed: (tenantId, name) => outdateAgents({ tenantId, agentTypes: catalogue.usersOf(name) }),
         rotation: new TenantsRotation({ rotation, storage, operators, sessions: directory, gateways }),
       }),
     },

@@ -11,6 +11,8 @@ export interface CredentialsOperationsOptions {
   readonly credentials: Credentials;
   /** Returns the paths of what uses a credential. */
   readonly usersOf: (name: string) => string[];
+  /** Makes running agents use the current value of a credential. */
+  readonly changed: (tenantId: string, name: string) => Promise<void>;
   readonly rotation: TenantsRotation;
 }
 
@@ -43,6 +45,7 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
       actor: actorOf(membership),
       check: (current) => checkPreconditions(preconditions, current?.revision ?? null, "credential"),
     });
+    await this.#options.changed(membership.tenantId, name);
     const view = this.#view(record);
     return isNew ? created(`credentials/${name}`, record.revision, view) : versioned(record.revision, view);
   }
@@ -53,6 +56,7 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
       actor: actorOf(membership),
       check: (current) => checkPreconditions(preconditions, found(current, "credential").revision, "credential"),
     });
+    await this.#options.changed(membership.tenantId, name);
     return { status: 204 } as const;
   }
 

@@ -84,6 +84,7 @@ export class TenantData {
     await this.close(tenantId, []);
     await removeTree(storage.layout.tenant(tenantId));
     await removeTree(storage.layout.tenantFiles(tenantId));
+    await removeTree(storage.layout.tenantCaches(tenantId));
   }
 
   /** Removes the rows of `platform.db` about a tenant, and what its files hold of earlier rows. */

@@ -16,7 +16,7 @@ import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { newRecord } from "../session-record.ts";
 import { failureOf } from "./agent-failure.ts";
-import type { Provisions } from "./provisions.ts";
+import type { Provisions, StartingSession } from "./provisions.ts";
 
 /** Maximum duration of a check, in ms. Shorter than the default timeout of the SDK. */
 const CHECK_MS = 25_000;
@@ -33,6 +33,8 @@ export interface AgentChecksOptions {
   readonly timeoutMs?: number;
 }
 
+type Caller = Pick<Membership, "tenantId" | "userId"> & Pick<StartingSession, "deletesIn">;
+
 /** Tests agents without a session of the tenant. */
 export class AgentChecks {
   readonly #options: AgentChecksOptions;
@@ -48,16 +50,12 @@ export class AgentChecks {
    * @param test replaces the test of the MCP servers and the runtime's own test
    * @throws GatewayError AGENT_NOT_FOUND
    */
-  async check(agentType: string, caller: Pick<Membership, "tenantId" | "userId">, test = checkWithServers): Promise<AgentCheck> {
+  async check(agentType: string, caller: Caller, test = checkWithServers): Promise<AgentCheck> {
     this.#options.catalogue.check(agentType);
     return this.#queue.execute(() => this.#check(agentType, caller, test));
   }
 
-  async #check(
-    agentType: string,
-    { tenantId, userId }: Pick<Membership, "tenantId" | "userId">,
-    test: typeof checkRuntime,
-  ): Promise<AgentCheck> {
+  async #check(agentType: string, { tenantId, userId, deletesIn }: Caller, test: typeof checkRuntime): Promise<AgentCheck> {
     const { catalogue, provisions, layout, now, timeoutMs = CHECK_MS } = this.#options;
     const startedAt = performance.now();
     const duration = () => ({ durationMs: Math.round(performance.now() - startedAt) });
@@ -72,7 +70,7 @@ export class AgentChecks {
     };
     try {
       await mkdir(workspace, { recursive: true });
-      const provided = await provisions.collect({ tenantId, session, workspace, signal, filesPlaced: async () => undefined });
+      const provided = await provisions.collect({ tenantId, session, workspace, signal, deletesIn, filesPlaced: async () => undefined });
       secrets = new SecretValues(provided.secrets);
       const { runtime, entry } = catalogue.driven(agentType);
       sandbox = createSandbox({ entry, provisions: provided, workspace, report: ignore, warn: ignore });

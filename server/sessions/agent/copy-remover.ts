@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { copiesOf, readStoredSession } from "../../agents/acp/agent-memory.ts";
 import { knownAgentNamed } from "../../agents/known-agents.ts";
 import type { AgentCopies } from "../../agents/runtime/agent-runtime.ts";
@@ -10,13 +11,17 @@ import type { Gateways } from "../../core/util/gateways.ts";
 import { onAllGateways } from "../../core/util/on-all-gateways.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { AgentChecks } from "./agent-checks.ts";
+import { readHomeRecord, writeHomeRecord } from "./home-record.ts";
 import { MemoryFile } from "./memory-file.ts";
+import type { SessionHomes } from "./session-homes.ts";
 
 interface Deletion {
   readonly agentType: string;
-  /** The user who has deleted or rewound the session. */
+  /** The user for whom the agent starts. */
   readonly userId: string;
   readonly copies: AgentCopies;
+  /** The session whose private home has the copies. Absent if they are in folders that sessions share. */
+  readonly homeOf?: string;
 }
 
 const DELETE_JOB: JobType<Deletion> = "agent.delete_copies";
@@ -28,19 +33,20 @@ const SHARED_RETRY_MS = 86_400_000;
 export interface CopyRemoverOptions {
   readonly storage: Storage;
   readonly checks: Pick<AgentChecks, "check">;
+  readonly homes: Pick<SessionHomes, "removeConversations">;
   readonly gateways: Gateways;
   readonly now: () => number;
   readonly log: Logger;
 }
 
-/** Deletes the copies that agent programs keep of conversations, in jobs that run on every gateway. */
+/** Deletes the copies that agent programs keep of conversations. A private home is deleted with its session, and needs no job for that. */
 export class CopyRemover {
   readonly job: JobDefinition<Deletion>;
   readonly #options: CopyRemoverOptions;
 
   constructor(options: CopyRemoverOptions) {
     this.#options = options;
-    // The copies are in the home folders of all gateways that have run the agent.
+    // Without a private home, the copies are in the home folders of all gateways that have run the agent.
     const deleteEverywhere = onAllGateways<Deletion & { tenantId: string }>(options.gateways, DELETE_JOB, (deletion) =>
       this.#delete(deletion.tenantId, deletion),
     );
@@ -49,35 +55,50 @@ export class CopyRemover {
       timeLimit: TIME_LIMIT_MS,
       removeWhenDone: true,
       run: (deletion, { tenantId }) =>
-        deleteEverywhere({ ...deletion, tenantId }).catch((error: unknown) => {
-          throw this.#failureOf(error, deletion.copies);
-        }),
+        (deletion.homeOf === undefined ? deleteEverywhere({ ...deletion, tenantId }) : this.#delete(tenantId, deletion)).catch(
+          (error: unknown) => {
+            throw this.#failureOf(error, deletion.copies);
+          },
+        ),
     };
   }
 
   /**
-   * Runs a change that discards the memory of a session's agent, and then schedules the deletion of the agent's copies. The agent must have
-   * exited. Rejects only if the change does.
+   * Runs a change that discards the memory of a session's agent, and then deletes the agent's copies or schedules that. The agent must
+   * have exited. Rejects only if the change does.
    */
   async after(
     { session, membership: { tenantId, userId } }: SessionCall,
     reason: "deleted" | "rewound",
     change: () => Promise<void>,
   ): Promise<void> {
-    const { storage, log } = this.#options;
+    const { storage, homes, log } = this.#options;
     const { id: sessionId, agentType } = session.record;
     const stored = await readStoredSession(new MemoryFile(storage.layout, sessionId));
     const copies = { ...copiesOf(stored), session: { id: sessionId, isDeleted: reason === "deleted" } };
+    const home = await readHomeRecord(storage.layout, sessionId);
     await change();
-    if (copies.ids.length === 0) return;
-    await storage
-      .transact({ kind: "registry", tenantId }, addJob({ type: DELETE_JOB, input: { agentType, userId, copies }, priority: "low", userId }))
-      .catch((error: unknown) => log.warn({ tenantId, sessionId, error }, "scheduling the deletion of an agent's copies failed"));
+    const schedule = async (input: Deletion) => {
+      if (copies.ids.length === 0) return;
+      await storage.transact({ kind: "registry", tenantId }, addJob({ type: DELETE_JOB, input, priority: "low", userId }));
+    };
+    try {
+      if (home === null || home.hasOutsideCopies) await schedule({ agentType, userId, copies });
+      if (home === null || reason === "deleted") return;
+      if (home.hasOutsideCopies) await writeHomeRecord(storage.layout, sessionId, { ...home, hasOutsideCopies: false });
+      if (await homes.removeConversations(sessionId, agentType, copies.program)) return;
+      // The agent must not store another person's key in this home.
+      await schedule({ agentType, userId: session.record.createdBy, copies, homeOf: sessionId });
+    } catch (error) {
+      log.warn({ tenantId, sessionId, error }, "scheduling the deletion of an agent's copies failed");
+    }
   }
 
   /** @throws GatewayError with the agent's failure, which another gateway receives as it is */
-  async #delete(tenantId: string, { agentType, userId, copies }: Deletion): Promise<void> {
-    const { ready, message } = await this.#options.checks.check(agentType, { tenantId, userId }, async (runtime, context) =>
+  async #delete(tenantId: string, { agentType, userId, copies, homeOf }: Deletion): Promise<void> {
+    if (homeOf !== undefined && !existsSync(this.#options.storage.layout.home(homeOf))) return;
+    const deletesIn = homeOf === undefined ? "shared" : { sessionId: homeOf };
+    const { ready, message } = await this.#options.checks.check(agentType, { tenantId, userId, deletesIn }, async (runtime, context) =>
       runtime.deleteCopies?.(copies, context),
     );
     if (!ready) throw new GatewayError("AGENT_FAILED", message ?? "The agent failed to delete its copy.");

@@ -38,9 +38,14 @@ export class MemoryFile implements AgentMemory {
   }
 
   async ofOriginal(): Promise<string | null> {
+    return (await this.original())?.memory ?? null;
+  }
+
+  /** Returns the original of a fork whose agent has not started yet; null if it has changed since the fork. */
+  async original(): Promise<Original | null> {
     const original = parsedRecord((await this.read()) ?? "")?.["original"];
     if (!isRecord(original) || typeof original["sessionId"] !== "string") return null;
     const current = await new MemoryFile(this.#layout, original["sessionId"]).read();
-    return current === original["memory"] ? current : null;
+    return current !== null && current === original["memory"] ? { sessionId: original["sessionId"], memory: current } : null;
   }
 }

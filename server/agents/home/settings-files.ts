@@ -1,0 +1,40 @@
+import { isDeepStrictEqual } from "node:util";
+import { parseJsonWithComments } from "../../../packages/text-files/json-with-comments.ts";
+import { isRecord } from "../../core/util/is-record.ts";
+import type { HomeFile } from "../process/isolation.ts";
+import { readHomeFile, writeHomeFile } from "./home-files.ts";
+import type { SignInFields } from "./home-plan.ts";
+
+type Fields = Record<string, unknown>;
+
+/** Copies a file of settings into a home. Changes never go back. Returns false if the original does not exist. */
+export async function copySettings(home: string, { path, source }: HomeFile): Promise<boolean> {
+  const text = await readHomeFile(source.folder, source.path);
+  if (text !== null) await writeHomeFile(home, path, text);
+  return text !== null;
+}
+
+/** Sets the fields of a file that belong to a sign-in, and removes those that the session's sign-in lacks. */
+export async function copySignInFields(home: string, { path, fields, source }: SignInFields): Promise<void> {
+  const before = recordIn(await readHomeFile(home, path));
+  const original = source === undefined ? {} : recordIn(await readHomeFile(source.folder, source.path));
+  const after = fields.reduce((record, field) => withField(record, original, field.split(".")), before);
+  if (!isDeepStrictEqual(before, after)) await writeHomeFile(home, path, JSON.stringify(after, null, 2));
+}
+
+function withField(record: Fields, original: unknown, [name = "", ...deeper]: readonly string[]): Fields {
+  const { [name]: present, ...others } = record;
+  const wanted = isRecord(original) ? original[name] : undefined;
+  if (deeper.length === 0) return wanted === undefined ? others : { ...others, [name]: wanted };
+  const inner = withField(isRecord(present) ? present : {}, wanted, deeper);
+  return present === undefined && Object.keys(inner).length === 0 ? others : { ...others, [name]: inner };
+}
+
+function recordIn(text: string | null): Fields {
+  try {
+    const value = parseJsonWithComments(text ?? "{}");
+    return isRecord(value) ? value : {};
+  } catch {
+    return {};
+  }
+}

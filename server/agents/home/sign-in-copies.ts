@@ -1,0 +1,98 @@
+import { unwatchFile, watchFile } from "node:fs";
+import { join } from "node:path";
+import { KNOWN_HOMES } from "../known-agents.ts";
+import type { HomeFile } from "../process/isolation.ts";
+import { readHomeFile, removeFromHome, writeHomeFile } from "./home-files.ts";
+import { withRefreshedTokens } from "./refreshed-tokens.ts";
+
+/** Interval in which the files are compared, in ms. Polling also works on the shared folder of a cluster. */
+const POLL_MS = 1_000;
+
+/** The copies that were opened last, by home. An agent whose start was abandoned can exit after the next one has started. */
+const latest = new Map<string, SignInCopies>();
+
+/**
+ * Copies of sign-in files in a private home, while its programs run. Refreshed tokens go back to the original, and from there to other
+ * sessions, because a provider accepts each refresh token only once. A mount or a link would not do: agents replace the file by a rename.
+ */
+export class SignInCopies {
+  readonly #home: string;
+  readonly #files: readonly HomeFile[];
+  readonly #onError: (error: unknown) => void;
+  /** Text of each original at the last comparison, by the path of its copy. */
+  readonly #known = new Map<string, string>();
+  readonly #changed = () => void this.#enqueue(() => this.#compareAll());
+  #queue: Promise<void> = Promise.resolve();
+  #isOpen = false;
+
+  constructor(home: string, files: readonly HomeFile[], onError: (error: unknown) => void) {
+    this.#home = home;
+    this.#files = files;
+    this.#onError = onError;
+  }
+
+  /** Resolves when earlier calls have completed. */
+  get settled(): Promise<void> {
+    return this.#queue;
+  }
+
+  /** Replaces the keys and sign-ins in the home by the current ones. No-op if it is open. Never rejects. */
+  open(): Promise<void> {
+    return this.#enqueue(async () => {
+      if (this.#isOpen) return;
+      this.#isOpen = true;
+      latest.set(this.#home, this);
+      for (const path of this.#watched) watchFile(path, { interval: POLL_MS, persistent: false }, this.#changed);
+      await this.#removeAll();
+      await this.#compareAll();
+    });
+  }
+
+  /** Stores refreshed tokens, and removes all keys and sign-ins from the home. Never rejects. */
+  close(): Promise<void> {
+    return this.#enqueue(async () => {
+      if (!this.#isOpen) return;
+      for (const path of this.#watched) unwatchFile(path, this.#changed);
+      await this.#compareAll();
+      this.#isOpen = false;
+      if (latest.get(this.#home) !== this) return;
+      latest.delete(this.#home);
+      await this.#removeAll();
+    });
+  }
+
+  get #watched(): string[] {
+    return this.#files.flatMap(({ path, source }) => [join(this.#home, path), join(source.folder, source.path)]);
+  }
+
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    this.#queue = this.#queue.then(work).catch(this.#onError);
+    return this.#queue;
+  }
+
+  /** An agent that has stored a key would prefer it to the one in its environment. */
+  async #removeAll(): Promise<void> {
+    this.#known.clear();
+    await Promise.all(KNOWN_HOMES.flatMap(({ signIn }) => signIn).map((path) => removeFromHome(this.#home, path).catch(this.#onError)));
+  }
+
+  async #compareAll(): Promise<void> {
+    if (!this.#isOpen || latest.get(this.#home) !== this) return;
+    for (const file of this.#files) await this.#compare(file).catch(this.#onError);
+  }
+
+  async #compare({ path, source }: HomeFile): Promise<void> {
+    const original = await readHomeFile(source.folder, source.path);
+    if (original === null) {
+      if (this.#known.delete(path)) await removeFromHome(this.#home, path);
+    } else if (original === this.#known.get(path)) {
+      const refreshed = withRefreshedTokens(original, (await readHomeFile(this.#home, path)) ?? "");
+      if (refreshed !== original) await writeHomeFile(source.folder, source.path, refreshed);
+      this.#known.set(path, refreshed);
+    } else if (original !== "") {
+      // An empty original is being written.
+      await writeHomeFile(this.#home, path, original);
+      this.#known.set(path, original);
+    }
+  }
+}
