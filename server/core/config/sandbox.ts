@@ -1,6 +1,6 @@
 import { isAbsolute } from "node:path";
-import { hostRuleProblems } from "../security/host-rules.ts";
 import { shellWords } from "../util/shell-words.ts";
+import { hostRuleProblems } from "./host-entries.ts";
 import { bytesOf } from "./sizes.ts";
 import { VARIABLES } from "./variable-definitions.ts";
 import { list, oneOf, type Variables, valueOrDefault } from "./variables.ts";

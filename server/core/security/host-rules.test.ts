@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { canonicalHost, parseEndpoint } from "./endpoint.ts";
-import { HostRules, hostRuleProblems, sharesNetwork } from "./host-rules.ts";
+import { canonicalHost, parseEndpoint } from "../config/endpoint.ts";
+import { hostRuleProblems } from "../config/host-entries.ts";
+import { HostRules, sharesNetwork } from "./host-rules.ts";
 
 describe("entries", () => {
   const valid = [

@@ -1,29 +1,6 @@
-import { isIP } from "node:net";
-import { AddressRanges, isAddressRange } from "../config/address-ranges.ts";
-import { canonicalHost, type Endpoint, splitPort } from "./endpoint.ts";
-import { isLoopbackHost, isPrivateAddress, isPublicAddress } from "./public-address.ts";
-
-/** Entries that say everything, so that no other can accompany them. */
-const EXCLUSIVE = ["host", "none"];
-const LOOPBACK = ["127.0.0.0/8", "::1"];
-
-type Hosts =
-  | { readonly kind: "public" }
-  | { readonly kind: "name"; readonly name: string }
-  | { readonly kind: "subdomains"; readonly suffix: string }
-  | { readonly kind: "range"; readonly range: AddressRanges };
-
-/** An entry of `SANDBOX_HOSTS`. Without a port, it applies to all ports. */
-type Rule = Hosts & { readonly port: number | null };
-
-/** Returns what is wrong with the entries of `SANDBOX_HOSTS`, as texts that follow the name of the setting. Empty if they are valid. */
-export function hostRuleProblems(entries: readonly string[]): string[] {
-  return entries.flatMap((entry) => {
-    if (EXCLUSIVE.includes(entry)) return entries.length === 1 ? [] : [`must not combine "${entry}" with other entries`];
-    if (parseRule(entry) !== null) return [];
-    return [`has the invalid entry "${entry}": use public, a name, *.example.com, an address or a range, each with an optional :port`];
-  });
-}
+import type { Endpoint } from "../config/endpoint.ts";
+import { type HostRule, parseHostRule } from "../config/host-entries.ts";
+import { isPrivateAddress, isPublicAddress } from "./public-address.ts";
 
 /** Whether the entries of `SANDBOX_HOSTS` give sandboxes the machine's network instead of a proxy. */
 export function sharesNetwork(entries: readonly string[]): boolean {
@@ -38,10 +15,10 @@ export function sharesNetwork(entries: readonly string[]): boolean {
  * - An address or range permits its addresses, also as the destination of a name that another entry permits.
  */
 export class HostRules {
-  readonly #rules: readonly Rule[];
+  readonly #rules: readonly HostRule[];
 
   constructor(entries: readonly string[]) {
-    this.#rules = entries.flatMap((entry) => parseRule(entry) ?? []);
+    this.#rules = entries.flatMap((entry) => parseHostRule(entry) ?? []);
   }
 
   /** Whether a name may be looked up. A look-up alone carries data to the owner of the name. */
@@ -64,29 +41,12 @@ export class HostRules {
     });
   }
 
-  #at(port: number): Rule[] {
+  #at(port: number): HostRule[] {
     return this.#rules.filter((rule) => rule.port === null || rule.port === port);
   }
 }
 
-function matchesName(rule: Rule, host: string): boolean {
+function matchesName(rule: HostRule, host: string): boolean {
   if (rule.kind === "name") return rule.name === host;
   return rule.kind === "public" || (rule.kind === "subdomains" && host.endsWith(rule.suffix));
-}
-
-function parseRule(entry: string): Rule | null {
-  const parts = splitPort(entry);
-  const hosts = parts && parseHosts(parts.host);
-  return parts && hosts && { ...hosts, port: parts.port };
-}
-
-function parseHosts(text: string): Hosts | null {
-  if (text === "public") return { kind: "public" };
-  if (isAddressRange(text)) return { kind: "range", range: new AddressRanges([text]) };
-  const isWildcard = text.startsWith("*.");
-  const name = canonicalHost(isWildcard ? text.slice(2) : text);
-  // An address in another spelling, such as `8080` or `010.0.0.1`, is a mistake.
-  if (name === null || isIP(name) !== 0 || [...EXCLUSIVE, "public"].includes(name)) return null;
-  if (isWildcard) return { kind: "subdomains", suffix: `.${name}` };
-  return isLoopbackHost(name) ? { kind: "range", range: new AddressRanges(LOOPBACK) } : { kind: "name", name };
 }

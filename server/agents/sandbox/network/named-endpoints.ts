@@ -1,5 +1,5 @@
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
-import { type Endpoint, endpointOf, parseEndpoint } from "../../../core/security/endpoint.ts";
+import { type Endpoint, endpointOf, parseEndpoint } from "../../../core/config/endpoint.ts";
 import type { Variables } from "./operator-proxy.ts";
 import { isProxyVariable } from "./proxy-variables.ts";
 

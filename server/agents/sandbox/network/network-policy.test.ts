@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
-import { type Endpoint, formatEndpoint, parseEndpoint } from "../../../core/security/endpoint.ts";
+import { type Endpoint, formatEndpoint, parseEndpoint } from "../../../core/config/endpoint.ts";
 import { namedEndpoints } from "./named-endpoints.ts";
 import { NetworkPolicy, type NetworkPolicyOptions } from "./network-policy.ts";
 import { operatorProxyFor } from "./operator-proxy.ts";

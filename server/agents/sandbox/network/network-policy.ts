@@ -3,7 +3,7 @@ import { networkInterfaces } from "node:os";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { AddressRanges, canonicalAddress } from "../../../core/config/address-ranges.ts";
-import { type Endpoint, endpointOf, formatEndpoint, parseEndpoint } from "../../../core/security/endpoint.ts";
+import { type Endpoint, endpointOf, formatEndpoint, parseEndpoint } from "../../../core/config/endpoint.ts";
 import { HostRules } from "../../../core/security/host-rules.ts";
 import { isLoopbackHost, isPublicAddress } from "../../../core/security/public-address.ts";
 import type { Resolve } from "../../../core/security/restricted-fetch.ts";

@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import { AddressRanges, isAddressRange } from "../../../core/config/address-ranges.ts";
-import { canonicalHost, type Endpoint, splitPort } from "../../../core/security/endpoint.ts";
+import { canonicalHost, type Endpoint, splitPort } from "../../../core/config/endpoint.ts";
 import { isLoopbackHost } from "../../../core/security/public-address.ts";
 
 export type Variables = Readonly<Record<string, string | undefined>>;
@@ -14,7 +14,6 @@ export class OperatorProxyError extends Error {
  * Returns the operator's proxy for a destination; null if the connection is direct. Pure.
  *
  * @param sources sets of variables; the first that has a variable decides, in lower case before upper case
- * @param scheme `https` also for tunnels
  * @throws OperatorProxyError if the variable is invalid, because a direct connection would bypass the proxy
  */
 export function operatorProxyFor(sources: readonly Variables[], scheme: "http" | "https", endpoint: Endpoint): URL | null {

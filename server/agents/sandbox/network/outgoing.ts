@@ -5,7 +5,7 @@ import { connect, isIP, type LookupFunction, type Socket } from "node:net";
 import { unescape as percentDecoded } from "node:querystring";
 import type { Duplex } from "node:stream";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
-import { type Endpoint, endpointOf, formatEndpoint } from "../../../core/security/endpoint.ts";
+import { type Endpoint, endpointOf, formatEndpoint } from "../../../core/config/endpoint.ts";
 import { OperatorProxyError, operatorProxyFor, type Variables } from "./operator-proxy.ts";
 
 /** Maximum time in ms until a connection or a tunnel is established. */

@@ -1,5 +1,5 @@
 import { type IncomingMessage, STATUS_CODES } from "node:http";
-import { type Endpoint, formatEndpoint } from "../../../core/security/endpoint.ts";
+import { type Endpoint, formatEndpoint } from "../../../core/config/endpoint.ts";
 import { OperatorProxyError } from "./operator-proxy.ts";
 import { HostRejectedError } from "./rejected-host.ts";
 

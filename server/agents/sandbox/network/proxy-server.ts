@@ -3,7 +3,7 @@ import { type ClientRequest, createServer, type IncomingMessage, type ServerResp
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { type Endpoint, endpointOf, parseEndpoint } from "../../../core/security/endpoint.ts";
+import { type Endpoint, endpointOf, parseEndpoint } from "../../../core/config/endpoint.ts";
 import { closeSignal, IDLE_MS, splice } from "./connections.ts";
 import { OperatorProxyError } from "./operator-proxy.ts";
 import { connectBy, type Route, requestBy, schemeOf } from "./outgoing.ts";
@@ -57,7 +57,9 @@ export class ProxyServer {
   }
 
   async #tunnel(request: IncomingMessage, inner: Duplex, head: Buffer): Promise<void> {
-    const route = await this.#route(parseEndpoint(request.url ?? "") as Endpoint, "https");
+    const endpoint = parseEndpoint(request.url ?? "") as Endpoint;
+    // Node's `fetch` also uses tunnels for plain HTTP.
+    const route = await this.#route(endpoint, endpoint.port === 80 ? "http" : "https");
     const outer = await connectBy(route, closeSignal(inner));
     inner.write(Buffer.from("HTTP/1.1 200 Connection established\r\n\r\n"));
     outer.write(head);

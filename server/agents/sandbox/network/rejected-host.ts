@@ -1,5 +1,5 @@
 import { isIP } from "node:net";
-import { type Endpoint, formatEndpoint } from "../../../core/security/endpoint.ts";
+import { type Endpoint, formatEndpoint } from "../../../core/config/endpoint.ts";
 import { isLoopbackHost, isPrivateAddress, isPublicAddress } from "../../../core/security/public-address.ts";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
 

@@ -1,4 +1,4 @@
-import { endpointOf } from "../../../core/security/endpoint.ts";
+import { endpointOf } from "../../../core/config/endpoint.ts";
 import { restrictedRequest, type StreamingFetch, streamingFetch } from "../../../core/security/restricted-fetch.ts";
 import type { AgentProvisions } from "../../runtime/agent-runtime.ts";
 import { NetworkPolicy } from "./network-policy.ts";

@@ -1,7 +1,7 @@
 import type { Duplex } from "node:stream";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
-import { type Endpoint, formatEndpoint } from "../../../core/security/endpoint.ts";
+import { type Endpoint, formatEndpoint } from "../../../core/config/endpoint.ts";
 import type { Resolve } from "../../../core/security/restricted-fetch.ts";
 import { readIfExists } from "../../../core/util/missing-files.ts";
 import { parsedJson } from "../../../core/util/parsed-json.ts";
