@@ -35,11 +35,9 @@ async function copyFile(from: string, to: string, path: string, maxBytes: number
   const file = await openInside(from, path, { follows: "none" }).catch(nullIfOutside);
   if (file === null) return 0;
   try {
-    const { size } = await file.stat();
-    if (size > maxBytes) throw tooLarge();
-    const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(size), 0, size, 0);
-    await writeWorkspaceFile(to, path, buffer.subarray(0, bytesRead), 0o600);
-    return size;
+    if (file.size > maxBytes) throw tooLarge();
+    await writeWorkspaceFile(to, path, await file.read(maxBytes), 0o600);
+    return file.size;
   } finally {
     await file.close();
   }

@@ -14,8 +14,10 @@ export interface HomeSituation {
   readonly home: string;
   /** See `namedFolders`. */
   readonly named: Readonly<Environment>;
-  /** The gateway's home folder, if sessions receive the settings and sign-ins in it. */
-  readonly inherited: string | undefined;
+  readonly gatewayHome: string;
+  /** Whether sessions receive the settings and sign-ins in the gateway's home. */
+  readonly inherits: boolean;
+  readonly isSandboxed: boolean;
   /** Whether the tenant or the person has a key for a model. */
   readonly hasOwnKey: boolean;
   /** See `AgentProvisions.signInFolder`. */
@@ -59,14 +61,16 @@ export function hasModelKey(environment: Readonly<Environment>): boolean {
  * Decides where the settings and the sign-in of an agent come from. An agent uses a folder that its entry names, unless the session has a
  * key or a sign-in that other sessions must not find there. It then receives only the settings. Pure.
  */
-export function planHome({ entry, home, named, inherited, hasOwnKey, signInFolder }: HomeSituation): HomePlan {
+export function planHome(situation: HomeSituation): HomePlan {
+  const { entry, home, named, gatewayHome, inherits, isSandboxed, hasOwnKey, signInFolder } = situation;
   const environment: Environment = { HOME: home, ...named };
   const plan = { settings: [] as HomeFile[], signIns: [] as HomeFile[], signInFields: [] as SignInFields[] };
+  if (inherits || !isSandboxed) plan.settings.push({ path: ".npmrc", source: { folder: gatewayHome, path: ".npmrc" } });
   for (const facts of homeFactsOf(entry)) {
     const isNamed = (named[facts.variable] ?? named["HOME"]) !== undefined;
     if (isNamed && !hasOwnKey && signInFolder === undefined) continue;
     if (isNamed) environment[facts.variable] = join(home, facts.variableFolder);
-    const ofOperator = (path: string) => operatorFile(facts, path, named, inherited);
+    const ofOperator = (path: string) => operatorFile(facts, path, named, inherits ? gatewayHome : undefined);
     const ofSignIn = (path: string) =>
       signInFolder === undefined ? (hasOwnKey ? undefined : ofOperator(path)) : { folder: signInFolder, path };
     plan.settings.push(...withSources(facts.settings, ofOperator), ...withSources(facts.keyFiles ?? [], ofSignIn));

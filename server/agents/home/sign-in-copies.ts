@@ -73,7 +73,8 @@ export class SignInCopies {
   /** An agent that has stored a key would prefer it to the one in its environment. */
   async #removeAll(): Promise<void> {
     this.#known.clear();
-    await Promise.all(KNOWN_HOMES.flatMap(({ signIn }) => signIn).map((path) => removeFromHome(this.#home, path).catch(this.#onError)));
+    const paths = new Set([...KNOWN_HOMES.flatMap(({ signIn }) => signIn), ...this.#files.map(({ path }) => path)]);
+    await Promise.all([...paths].map((path) => removeFromHome(this.#home, path).catch(this.#onError)));
   }
 
   async #compareAll(): Promise<void> {

@@ -2,25 +2,18 @@ import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { homedir } from "node:os";
 import { resolve } from "node:path";
-import { isDeepStrictEqual } from "node:util";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
-import { readStoredSession } from "../../agents/acp/agent-memory.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
-import { copyConversations } from "../../agents/home/conversation-files.ts";
-import { followLinks, readHomeFile, removeFromHome } from "../../agents/home/home-files.ts";
-import { type HomePlan, hasModelKey, namedFolders, planHome, type SignInFields } from "../../agents/home/home-plan.ts";
-import { linkTools, unlinkTools } from "../../agents/home/home-tools.ts";
-import { cacheEnvironment, linkCache, PackageCaches } from "../../agents/home/package-caches.ts";
-import { hasTokens } from "../../agents/home/refreshed-tokens.ts";
-import { copySettings, copySignInFields } from "../../agents/home/settings-files.ts";
+import { removeFromHome } from "../../agents/home/home-files.ts";
+import { type HomePlan, hasModelKey, namedFolders, planHome } from "../../agents/home/home-plan.ts";
+import { findHomeSources, formerAgentFolders } from "../../agents/home/home-sources.ts";
+import { cacheEnvironment, PackageCaches } from "../../agents/home/package-caches.ts";
 import { knownAgentNamed, knownAgentOf } from "../../agents/known-agents.ts";
-import type { HomeFile } from "../../agents/process/isolation.ts";
 import type { AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
-import { readHomeRecord, writeHomeRecord } from "./home-record.ts";
-import { MemoryFile } from "./memory-file.ts";
+import { prepareHome } from "./prepare-home.ts";
 import type { ProvisionSource, StartingSession } from "./provisions.ts";
 
 export interface SessionHomesOptions {
@@ -50,20 +43,21 @@ export class SessionHomes {
 
   /** Follows the sources of the sandbox, of credentials and of sign-ins. */
   readonly provide: ProvisionSource = async (starting, earlier) => {
-    const { layout, catalogue } = this.#options;
+    const { layout, catalogue, env } = this.#options;
     const { tenantId, session, deletesIn } = starting;
     const { entry } = catalogue.driven(session.agentType);
     if (entry === undefined || !this.#needsHome(entry, starting, earlier)) return {};
+    const [gatewayHome, { isolation }, warn] = [this.#gatewayHome, earlier, this.#warning(session.id)];
     const home = resolve(layout.home(typeof deletesIn === "object" ? deletesIn.sessionId : session.id));
     if (typeof deletesIn !== "object") await mkdir(home, { recursive: true, mode: 0o700 });
     const cache = resolve(await this.#caches.open(tenantId, earlier.isPersonal ? session.createdBy : null));
-    await this.#caches.copyInstalled(cache, entry, this.#gatewayHome).catch(this.#warning(session.id));
+    await this.#caches.copyInstalled(cache, entry, gatewayHome).catch(warn);
     const plan = await this.#plan(entry, home, starting, earlier);
-    if (deletesIn === undefined) await this.#prepare(session.id, home, cache, plan, earlier);
-    const isSandboxed = earlier.isolation !== undefined;
-    if (isSandboxed) for (const folder of plan.sharedFolders) await mkdir(folder, { recursive: true }).catch(this.#warning(session.id));
+    if (deletesIn === undefined) await prepareHome({ layout, sessionId: session.id, plan, cache, isolation, gatewayHome, env, warn });
+    const isSandboxed = isolation !== undefined;
+    if (isSandboxed) for (const folder of plan.sharedFolders) await mkdir(folder, { recursive: true }).catch(warn);
     const mounts = [cache, ...plan.sharedFolders.filter(existsSync)].map((path) => ({ source: path, target: path, isWritable: true }));
-    // A cache that the entry names would be shared by all tenants, and is not visible in a sandbox.
+    // These replace the entry's own variables: all tenants would share a cache that it names.
     const environment = { ...cacheEnvironment(cache, home), ...plan.environment, ...(isSandboxed ? { TMPDIR: "/tmp" } : {}) };
     const hasSignIns = entry.runtime === "acp" && deletesIn === undefined;
     return { environment, home: { path: home, mounts, ...(hasSignIns ? { signIns: plan.signIns } : {}) } };
@@ -100,63 +94,20 @@ export class SessionHomes {
   }
 
   async #plan(entry: AgentConfig, home: string, { deletesIn }: StartingSession, earlier: AgentProvisions): Promise<HomePlan> {
+    const { env, inheritsHome } = this.#options;
+    const { isolation, signInFolder } = earlier;
     const gatewayHome = this.#gatewayHome;
-    const given = Object.entries(namedFolders(entry, this.#options.env));
-    // A sandbox never contains the gateway's home as a whole.
-    const usable = given.filter(([, folder]) => earlier.isolation === undefined || !isWithin(folder, gatewayHome));
-    const inherits = this.#options.inheritsHome || usable.length < given.length;
-    const situation = { entry, home, named: Object.fromEntries(usable), inherited: inherits ? gatewayHome : undefined };
-    if (deletesIn === "shared") {
-      // No program of a member runs there. Not beside a folder of the entry, in which a session could have left one.
-      const named = usable.length > 0 || gatewayHome === "/" ? situation.named : { HOME: gatewayHome };
-      return planHome({ ...situation, named, hasOwnKey: false, signInFolder: undefined });
-    }
-    const plan = planHome({ ...situation, hasOwnKey: hasModelKey(earlier.environment), signInFolder: earlier.signInFolder });
-    if (inherits || earlier.isolation === undefined)
-      plan.settings.push({ path: ".npmrc", source: { folder: gatewayHome, path: ".npmrc" } });
-    const resolved = async <File extends Pick<SignInFields, "source">>(file: File) =>
-      file.source?.folder === gatewayHome ? { ...file, source: await followLinks(file.source) } : file;
-    const signIns: HomeFile[] = [];
-    for (const file of plan.signIns) {
-      const { source } = await resolved(file);
-      // A key that the agent has stored by `authMethod` may be outdated, or that of another tenant.
-      const mayHaveKey = file.source.folder === gatewayHome && entry.runtime === "acp" && entry.authMethod !== undefined;
-      if (!mayHaveKey || hasTokens((await readHomeFile(source.folder, source.path)) ?? "")) signIns.push({ ...file, source });
-    }
-    const [settings, signInFields] = await Promise.all([
-      Promise.all(plan.settings.map(resolved)),
-      Promise.all(plan.signInFields.map(resolved)),
-    ]);
-    return { ...plan, signIns, settings, signInFields };
-  }
-
-  /** Only logs what fails in the home, because the session's own programs can cause that. */
-  async #prepare(sessionId: string, home: string, cache: string, plan: HomePlan, { isolation }: AgentProvisions): Promise<void> {
-    const { layout, env } = this.#options;
-    const warn = this.#warning(sessionId);
-    const before = await readHomeRecord(layout, sessionId);
-    const memory = new MemoryFile(layout, sessionId);
-    const links = JSON.stringify([isolation !== undefined, this.#gatewayHome, cache]);
-    if (before?.links !== links) {
-      if (before !== null) await unlinkTools(home).catch(warn);
-      await linkTools(home, this.#gatewayHome, isolation, env).catch(warn);
-      await linkCache(home, cache).catch(warn);
-    }
-    const original = await memory.original();
-    if (original !== null) {
-      await copyConversations(layout.home(original.sessionId), home).catch(async (error: unknown) => {
-        warn(error);
-        // The agent must not fork a part of its conversation.
-        await memory.write("");
-      });
-    }
-    const copied = await Promise.all(plan.settings.map((file) => copySettings(home, file).catch(warn)));
-    const settings = plan.settings.filter((_, index) => copied[index]).map(({ path }) => path);
-    for (const path of before?.settings ?? []) if (!settings.includes(path)) await removeFromHome(home, path).catch(warn);
-    await Promise.all(plan.signInFields.map((fields) => copySignInFields(home, fields).catch(warn)));
-    const hadOutsideCopies = before?.hasOutsideCopies ?? (await readStoredSession(memory)) !== null;
-    const after = { links, settings, hasOutsideCopies: hadOutsideCopies || plan.sharedFolders.length > 0 };
-    if (!isDeepStrictEqual(before, after)) await writeHomeRecord(layout, sessionId, after);
+    const given = Object.entries(namedFolders(entry, env));
+    // A sandbox contains neither the gateway's home as a whole, nor its data.
+    const closed = isolation === undefined ? [] : [gatewayHome, ...isolation.hidden];
+    const usable = given.filter(([, folder]) => !closed.some((path) => isWithin(folder, path)));
+    const inherits = inheritsHome || usable.length < given.length;
+    const situation = { entry, home, gatewayHome, inherits, isSandboxed: isolation !== undefined, named: Object.fromEntries(usable) };
+    if (deletesIn !== "shared") return findHomeSources({ ...situation, hasOwnKey: hasModelKey(earlier.environment), signInFolder });
+    const plan = planHome({ ...situation, hasOwnKey: false, signInFolder: undefined });
+    // No program of a member runs during a deletion, unless a session has left one in a folder of the entry.
+    if (usable.length > 0) return plan;
+    return { ...plan, environment: { HOME: gatewayHome }, sharedFolders: await formerAgentFolders(gatewayHome, isolation?.hidden ?? []) };
   }
 
   #warning(sessionId: string): (error: unknown) => void {

@@ -1,0 +1,52 @@
+import { readdir, realpath } from "node:fs/promises";
+import { basename, dirname, join, relative } from "node:path";
+import { isWithin, nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import type { HomeFile } from "../process/isolation.ts";
+import { readHomeFile } from "./home-files.ts";
+import { type HomePlan, type HomeSituation, planHome, type SignInFields } from "./home-plan.ts";
+import { hasTokens } from "./refreshed-tokens.ts";
+
+/** Completes `planHome` by what the gateway's home and the folder of a sign-in contain. */
+export async function findHomeSources(situation: HomeSituation): Promise<HomePlan> {
+  const { entry, gatewayHome, signInFolder } = situation;
+  const plan = planHome(situation);
+  // Only the operator writes to the gateway's home, whose files are often links to a repository of settings.
+  const resolved = async <File extends Pick<SignInFields, "source">>(file: File) =>
+    file.source?.folder === gatewayHome ? { ...file, source: await followLinks(file.source) } : file;
+  const signIns: HomeFile[] = [];
+  for (const file of plan.signIns) {
+    const { source } = await resolved(file);
+    // A key that the agent has stored by `authMethod` may be outdated, or that of another tenant.
+    const mayHaveKey = file.source.folder === gatewayHome && entry.runtime === "acp" && entry.authMethod !== undefined;
+    if (!mayHaveKey || hasTokens((await readHomeFile(source.folder, source.path)) ?? "")) signIns.push({ ...file, source });
+  }
+  const known = [...plan.signIns, ...plan.signInFields].map(({ path }) => path);
+  const ofUnknownAgent = signInFolder === undefined ? [] : (await filesIn(signInFolder)).filter(({ path }) => !known.includes(path));
+  return {
+    ...plan,
+    signIns: [...signIns, ...ofUnknownAgent],
+    settings: await Promise.all(plan.settings.map(resolved)),
+    signInFields: await Promise.all(plan.signInFields.map(resolved)),
+  };
+}
+
+/** Returns the parts of the gateway's home in which agents may have stored conversations, without the gateway's own files. */
+export async function formerAgentFolders(gatewayHome: string, hidden: readonly string[]): Promise<string[]> {
+  const isFree = (folder: string) => folder !== "/" && !hidden.some((path) => isWithin(folder, path));
+  if (isFree(gatewayHome)) return [gatewayHome];
+  const entries = (await readdir(gatewayHome, { withFileTypes: true }).catch(nullIfMissing)) ?? [];
+  return entries
+    .flatMap((entry) => (entry.isDirectory() && entry.name.startsWith(".") ? join(gatewayHome, entry.name) : []))
+    .filter(isFree);
+}
+
+async function followLinks(source: HomeFile["source"]): Promise<HomeFile["source"]> {
+  const real = await realpath(join(source.folder, source.path)).catch(nullIfMissing);
+  return real === null ? source : { folder: dirname(real), path: basename(real) };
+}
+
+async function filesIn(folder: string): Promise<HomeFile[]> {
+  const entries = (await readdir(folder, { recursive: true, withFileTypes: true }).catch(nullIfMissing)) ?? [];
+  const paths = entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => relative(folder, join(parentPath, name)));
+  return paths.map((path) => ({ path, source: { folder, path } }));
+}

@@ -1,0 +1,53 @@
+import { isDeepStrictEqual } from "node:util";
+import { readStoredSession } from "../../agents/acp/agent-memory.ts";
+import { copyConversations } from "../../agents/home/conversation-files.ts";
+import { removeFromHome } from "../../agents/home/home-files.ts";
+import type { HomePlan } from "../../agents/home/home-plan.ts";
+import { linkTools, unlinkTools } from "../../agents/home/home-tools.ts";
+import { linkCache } from "../../agents/home/package-caches.ts";
+import { copySettings, copySignInFields } from "../../agents/home/settings-files.ts";
+import type { Isolation } from "../../agents/process/isolation.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { readHomeRecord, writeHomeRecord } from "./home-record.ts";
+import { MemoryFile } from "./memory-file.ts";
+
+export interface HomePreparation {
+  readonly layout: Layout;
+  readonly sessionId: string;
+  readonly plan: HomePlan;
+  /** Folder of the session's package cache. */
+  readonly cache: string;
+  readonly isolation: Isolation | undefined;
+  readonly gatewayHome: string;
+  /** The gateway's environment. */
+  readonly env: Readonly<NodeJS.ProcessEnv>;
+  /** Receives what fails in the home. That must not prevent the start, because the session's own programs can cause it. */
+  readonly warn: (error: unknown) => void;
+}
+
+/** Brings a private home up to date before its agent starts: links to tools and the cache, settings, and the conversation of a fork. */
+export async function prepareHome({ layout, sessionId, plan, cache, isolation, gatewayHome, env, warn }: HomePreparation): Promise<void> {
+  const home = layout.home(sessionId);
+  const before = await readHomeRecord(layout, sessionId);
+  const links = JSON.stringify([isolation !== undefined, gatewayHome, cache]);
+  if (before?.links !== links) {
+    if (before !== null) await unlinkTools(home).catch(warn);
+    await Promise.all([linkTools(home, gatewayHome, isolation, env).catch(warn), linkCache(home, cache).catch(warn)]);
+  }
+  const memory = new MemoryFile(layout, sessionId);
+  const original = await memory.original();
+  if (original !== null) {
+    await copyConversations(layout.home(original.sessionId), home).catch(async (error: unknown) => {
+      warn(error);
+      // The agent must not fork a part of its conversation.
+      await memory.write("");
+    });
+  }
+  const copied = await Promise.all(plan.settings.map((file) => copySettings(home, file).catch(warn)));
+  const settings = plan.settings.filter((_, index) => copied[index]).map(({ path }) => path);
+  for (const path of before?.settings ?? []) if (!settings.includes(path)) await removeFromHome(home, path).catch(warn);
+  await Promise.all(plan.signInFields.map((fields) => copySignInFields(home, fields).catch(warn)));
+  const hadOutsideCopies = before?.hasOutsideCopies ?? (await readStoredSession(memory)) !== null;
+  const after = { links, settings, hasOutsideCopies: hadOutsideCopies || plan.sharedFolders.length > 0 };
+  if (!isDeepStrictEqual(before, after)) await writeHomeRecord(layout, sessionId, after);
+}
