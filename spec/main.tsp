@@ -23,6 +23,7 @@ import "./gateway/file-events.tsp";
 import "./gateway/agent-retry-events.tsp";
 import "./gateway/agent-start-events.tsp";
 import "./gateway/agent-report-events.tsp";
+import "./gateway/sandbox-limit-events.tsp";
 import "./gateway/data-events.tsp";
 import "./gateway/agents.tsp";
 import "./gateway/mcp-servers.tsp";

@@ -135,6 +135,8 @@ function linesOf(event: SessionItem, { activeTurn: turn, context }: Pick<Session
     }
     case "mcp_server.failed":
       return style("yellow", `The MCP server ${oneLine(event.name, TITLE_LENGTH)} is not available. ${harmless(event.reason)}`);
+    case "sandbox.limit_exceeded":
+      return style("red", `! ${harmless(event.message)}`);
     case "context.restored":
       return contextLine(event, style);
     case "sandbox.provisioning":

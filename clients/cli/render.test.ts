@@ -396,6 +396,7 @@ test("the work of a sub-agent is labelled, a notice has its own lines, and a tur
     { type: "text_delta", text: "Done" },
     { type: "tool_result", toolCallId: "task", output: null },
     { type: "agent.notice", severity: "warning", title: "Limit is near", description: "It resets soon." },
+    { type: "sandbox.limit_exceeded", resource: "disk", limit: 1, killed: "nothing", setting: "S", message: "The disk is almost full." },
     { type: "usage.updated", ...usage, context: { used: 3, size: 100 } },
     { type: "turn_complete", finalText: "Done", stopReason: "end_turn", usage },
   ]).split("\n");
@@ -410,6 +411,7 @@ test("the work of a sub-agent is labelled, a notice has its own lines, and a tur
     "✓ Explore",
     "! Limit is near",
     "  It resets soon.",
+    "! The disk is almost full.",
     "— 1 tokens in, 2 out; context 3 of 100 tokens",
     "",
   ]);

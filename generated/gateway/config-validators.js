@@ -1315,7 +1315,7 @@ export const AcpUpdateMeta = validate25;
 const schema53 = {"description":"Context of a `session/update` that was caused by an event of the log, sent as its `_meta`.","type":"object","properties":{"seq":{"description":"Sequence number of the event. Pass it as `afterSeq` to a later `session/resume`. If an event causes several updates, only\nthe last one contains it.","$ref":"spec://protocol/#/$defs/Seq"},"turnId":{"description":"Turn that the event belongs to.","$ref":"spec://protocol/#/$defs/TurnId"},"userId":{"description":"User who wrote the message. Only in a `user_message_chunk`.","$ref":"spec://protocol/#/$defs/UserId"},"clientTurnId":{"description":"The `clientTurnId` of the turn. Only in the `user_message_chunk` that starts the turn. A client that reconnects can\nrecognise its own prompt by it.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"notice":{"description":"Event that the gateway reports with this update. Only in an `agent_thought_chunk` that the gateway wrote, not the agent.\n`session/load` does not replay such updates.","$ref":"spec://protocol/#/$defs/AcpNotice"},"parentToolCallId":{"description":"Tool call that started the sub-agent from which the update comes. Only in the `tool_call` of a sub-agent, and in an\n`agent_thought_chunk` with its text or reasoning.","type":"string"}},"required":[],"$id":"spec://export/AcpUpdateMeta"};
 const schema54 = {"description":"Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.","type":"integer","minimum":1};
 const schema56 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
-const schema58 = {"description":"Events that the gateway reports to editors as text, because the Agent Client Protocol has no update for them. They are\ndescribed with the events of `/ws`.","anyOf":[{"type":"string"},{"type":"string","const":"agent.starting"},{"type":"string","const":"agent.retrying"},{"type":"string","const":"agent.notice"},{"type":"string","const":"context.restored"},{"type":"string","const":"files_skipped"},{"type":"string","const":"mcp_server.failed"}]};
+const schema58 = {"description":"Events that the gateway reports to editors as text, because the Agent Client Protocol has no update for them. They are\ndescribed with the events of `/ws`.","anyOf":[{"type":"string"},{"type":"string","const":"agent.starting"},{"type":"string","const":"agent.retrying"},{"type":"string","const":"agent.notice"},{"type":"string","const":"context.restored"},{"type":"string","const":"files_skipped"},{"type":"string","const":"mcp_server.failed"},{"type":"string","const":"sandbox.limit_exceeded"}]};
 
 function validate25(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AcpUpdateMeta" */;
@@ -1588,6 +1588,31 @@ errors++;
 }
 var _valid0 = _errs28 === errors;
 valid6 = valid6 || _valid0;
+if(!valid6){
+const _errs30 = errors;
+if(typeof data4 !== "string"){
+const err13 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/7/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err13];
+}
+else {
+vErrors.push(err13);
+}
+errors++;
+}
+if("sandbox.limit_exceeded" !== data4){
+const err14 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/7/const",keyword:"const",params:{allowedValue: "sandbox.limit_exceeded"},message:"must be equal to constant"};
+if(vErrors === null){
+vErrors = [err14];
+}
+else {
+vErrors.push(err14);
+}
+errors++;
+}
+var _valid0 = _errs30 === errors;
+valid6 = valid6 || _valid0;
+}
 }
 }
 }
@@ -1595,12 +1620,12 @@ valid6 = valid6 || _valid0;
 }
 }
 if(!valid6){
-const err13 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err15 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
-vErrors = [err13];
+vErrors = [err15];
 }
 else {
-vErrors.push(err13);
+vErrors.push(err15);
 }
 errors++;
 validate25.errors = vErrors;
@@ -1624,12 +1649,12 @@ var valid0 = true;
 }
 if(valid0){
 if(data.parentToolCallId !== undefined){
-const _errs30 = errors;
+const _errs32 = errors;
 if(typeof data.parentToolCallId !== "string"){
 validate25.errors = [{instancePath:instancePath+"/parentToolCallId",schemaPath:"#/properties/parentToolCallId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid0 = _errs30 === errors;
+var valid0 = _errs32 === errors;
 }
 else {
 var valid0 = true;

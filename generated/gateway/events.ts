@@ -63,6 +63,7 @@ import type {
   RoomSynced,
   RunTurn,
   SandboxInit,
+  SandboxLimitExceeded,
   SandboxProvisioning,
   SandboxRemoved,
   ServerShutdown,
@@ -208,6 +209,7 @@ export type AnyServerEvent =
   | ContextRestored
   | SubagentText
   | AgentNotice
+  | SandboxLimitExceeded
   | History
   | Events
   | FileList
@@ -271,5 +273,6 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "context.restored",
   "subagent.text",
   "agent.notice",
+  "sandbox.limit_exceeded",
   "mcp_server.failed",
 ]);

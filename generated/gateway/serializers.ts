@@ -202,6 +202,7 @@ import type {
   RunError,
   RunningTurn,
   SandboxInit,
+  SandboxLimitExceeded,
   SandboxProvisioning,
   SandboxRemoved,
   ScheduleTrigger,
@@ -2033,6 +2034,12 @@ function logAgentNotice(value: LogBody<AgentNotice>, head: string): string {
   return json + "}";
 }
 
+function logSandboxLimitExceeded(value: LogBody<SandboxLimitExceeded>, head: string): string {
+  let json = "{\"type\":\"sandbox.limit_exceeded\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"resource\":\"" + value.resource + "\",\"limit\":" + jsonNumber(value.limit) + ",\"killed\":\"" + value.killed + "\",\"setting\":" + JSON.stringify(value.setting) + ",\"message\":" + JSON.stringify(value.message);
+  if (value.program !== undefined) json += ",\"program\":" + JSON.stringify(value.program);
+  return json + "}";
+}
+
 function logMcpServerFailed(value: LogBody<McpServerFailed>, head: string): string {
   return "{\"type\":\"mcp_server.failed\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"name\":" + JSON.stringify(value.name) + ",\"reason\":" + JSON.stringify(value.reason) + "}";
 }
@@ -2125,6 +2132,8 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logSubagentText(event, head);
     case "agent.notice":
       return logAgentNotice(event, head);
+    case "sandbox.limit_exceeded":
+      return logSandboxLimitExceeded(event, head);
     case "mcp_server.failed":
       return logMcpServerFailed(event, head);
   }

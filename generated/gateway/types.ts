@@ -133,7 +133,7 @@ export interface AcpNewSessionMeta {
  * Events that the gateway reports to editors as text, because the Agent Client Protocol has no update for them. They are
  * described with the events of `/ws`.
  */
-export type AcpNotice = string | "agent.starting" | "agent.retrying" | "agent.notice" | "context.restored" | "files_skipped" | "mcp_server.failed";
+export type AcpNotice = string | "agent.starting" | "agent.retrying" | "agent.notice" | "context.restored" | "files_skipped" | "mcp_server.failed" | "sandbox.limit_exceeded";
 
 /** Additional parameters of `session/prompt`, sent as its `_meta`. */
 export interface AcpPromptMeta {
@@ -1696,7 +1696,7 @@ export interface DiscardHostedAgent {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | SessionRewound;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | SessionRewound;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -5270,6 +5270,40 @@ export interface SandboxInit {
   sandboxId: string;
   /** Human-readable status message. */
   message?: string;
+}
+
+/**
+ * The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
+ * `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again. An event from outside of a turn is sent
+ * in the next turn.
+ */
+export interface SandboxLimitExceeded {
+  type: "sandbox.limit_exceeded";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  turnId: TurnId;
+  /**
+   * - `processes`: processes and threads.
+   * - `memory`: memory of the processes, and files in `/tmp` and `/dev/shm`.
+   * - `disk`: the session has written to a disk whose free space is below the reserve.
+   */
+  resource: "processes" | "memory" | "disk";
+  /** Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk. */
+  limit: Count;
+  /**
+   * - `program`: one program was killed, with those that it had started.
+   * - `sandbox`: all programs were killed, including the agent, and the temporary files were deleted.
+   * - `nothing`: the program that wrote to the disk had already finished.
+   */
+  killed: "program" | "sandbox" | "nothing";
+  /** Name that the killed program had given itself. Present if `killed` is `program`. */
+  program?: string;
+  /** Setting that changes the limit: a variable such as `SANDBOX_MEMORY`, or a field of the agent's entry such as `sandbox.memory`. */
+  setting: string;
+  /** Explanation of all this for users. */
+  message: ErrorMessage;
 }
 
 /** A sandbox is being created for the agent. */

@@ -34,6 +34,7 @@ export interface SessionBuilderOptions {
   now: () => number;
   /** See `SessionRuntimeOptions.onTurn`. */
   onTurn: (tenantId: string, record: SessionRecord, turnId: string) => (outcome: string) => void;
+  onLimitExceeded: SessionRuntimeOptions["onLimitExceeded"];
   /** Called when the activity of a session has changed. */
   onActivity: (tenantId: string, session: SessionRuntime) => void;
   /** See `SessionRuntimeOptions.onQueued`. */
@@ -81,6 +82,7 @@ export class SessionBuilder {
         files.noteTurnStart();
         return onTurn(tenantId, record, turnId);
       },
+      onLimitExceeded: this.#options.onLimitExceeded,
       onActivity: (session) => onActivity(tenantId, session),
       onTitle: (title) => this.onTitle?.(title, runtime, tenantId),
       onQueued: (...queued) => onQueued(record.id, ...queued),

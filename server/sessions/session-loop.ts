@@ -1,3 +1,4 @@
+import type { SandboxLimitExceeded } from "../../generated/gateway/types.ts";
 import type { TurnFailure } from "../agents/runtime/turn-outcome.ts";
 import type { TurnCharges } from "../billing/turn-charges.ts";
 import { changesActivity } from "./activity/session-activity.ts";
@@ -12,6 +13,8 @@ export interface SessionLoopOptions {
   readonly projection: SessionProjection;
   readonly lastSettings: LastSettings;
   readonly charges: TurnCharges;
+  /** Called with each `sandbox.limit_exceeded` that is appended. */
+  readonly onLimitExceeded: (event: Pick<SandboxLimitExceeded, "resource" | "killed">) => void;
   /** Called when the activity of the session has changed. */
   readonly onActivity: () => void;
   /** Called with the effects of each step, after its events were appended. */
@@ -56,6 +59,7 @@ export class SessionLoop {
     for (const event of events.map((emitted) => charges.charged(emitted))) {
       projection.apply(event, log.append(event));
       lastSettings.apply(event);
+      if (event.type === "sandbox.limit_exceeded") this.#options.onLimitExceeded(event);
       if (event.type === "turn_complete" || event.type === "turn_stopped" || event.type === "turn_error") {
         const answer = event.type === "turn_complete" ? event.finalText : null;
         for (const resolve of this.#answerListeners.splice(0)) resolve(answer);

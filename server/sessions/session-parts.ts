@@ -99,6 +99,7 @@ export function createSessionParts(
     creditsFor: (record, tenantId) => credits.forSession(tenantId, record.id, catalogue.pricing(record.agentType)),
     isWatched: (sessionId) => broadcaster.participants(sessionId).size > 0,
     onTurn: (...turn) => observeTurn(context, ...turn),
+    onLimitExceeded: ({ resource, killed }) => metrics.exceededLimits.inc({ resource, killed }),
     onActivity: (tenantId, session) => activity.changed(tenantId, session),
     onQueued: (sessionId, turn, position, sender) =>
       broadcaster.sendToSessions([sessionId], textFrame(serializeTurnQueued({ sessionId, turn, position })), sender),

@@ -22,7 +22,7 @@ import { type ContinuedTurn, continuedState, passOn } from "./hosting/continue-s
 import { RemoteDriver, type RemoteDriverOptions } from "./hosting/remote-driver.ts";
 import type { Subscriber } from "./log/broadcaster.ts";
 import type { SessionLog } from "./log/session-log.ts";
-import { SessionLoop } from "./session-loop.ts";
+import { SessionLoop, type SessionLoopOptions } from "./session-loop.ts";
 import { SessionNaming } from "./session-naming.ts";
 import { sessionNotFound } from "./session-not-found.ts";
 import { SessionProjection } from "./session-projection.ts";
@@ -56,6 +56,7 @@ export interface SessionRuntimeOptions {
   /** Access to the agent hosts; null for agents that end with the gateway. */
   hosting: Pick<RemoteDriverOptions, "hosts" | "entry" | "conversation"> | null;
   credits: TurnCredits;
+  onLimitExceeded: SessionLoopOptions["onLimitExceeded"];
   /** Called when the activity of the session has changed. */
   onActivity: (session: SessionRuntime) => void;
   /** Called when the agent reports a title. */
@@ -111,6 +112,7 @@ export class SessionRuntime {
       projection: this.#projection,
       lastSettings: this.lastSettings,
       charges: this.#charges,
+      onLimitExceeded: options.onLimitExceeded,
       onActivity: () => options.onActivity(this),
       onEffects: (effects) => this.#effects.run(effects),
       now: options.now,

@@ -105,6 +105,7 @@ union AcpNotice {
   contextRestored: "context.restored",
   filesSkipped: "files_skipped",
   mcpServerFailed: "mcp_server.failed",
+  sandboxLimitExceeded: "sandbox.limit_exceeded",
 }
 
 /**

@@ -621,6 +621,7 @@ union DurableEvent {
   SandboxProvisioning,
   SandboxInit,
   SandboxRemoved,
+  SandboxLimitExceeded,
   PlanUpdated,
   CommandsUpdated,
   SettingsUpdated,

@@ -68,8 +68,8 @@ export class ScriptedTurn {
       this.#isApart ||= separatesText(this.#view.activeTurn?.items.at(-1));
       if (event.type === "permission_requested") this.#answer(event.requestId, this.#decide(event));
       else if (event.type === "question_requested") this.#answer(event.requestId, { dismissed: true });
-      // A script's log has to explain a delay of minutes and missing tools, too.
-      const isImportant = event.type === "agent.retrying" || event.type === "mcp_server.failed";
+      // A script's log has to explain a delay of minutes, missing tools and killed programs, too.
+      const isImportant = event.type === "agent.retrying" || event.type === "mcp_server.failed" || event.type === "sandbox.limit_exceeded";
       if (isImportant && !process.stderr.isTTY) process.stderr.write(`${formatEvent(event, before, this.#style)}\n`);
       else if (event.type !== "turn_started") this.report(formatEvent(event, before, this.#style));
     }

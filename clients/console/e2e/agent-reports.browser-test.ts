@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
+import { exceededLimit } from "../../../server/agents/sandbox/limits/exceeded-limit.ts";
 import { ScriptedAgents } from "../../../server/agents/testing/scripted-agents.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { openConsole } from "./console-page.ts";
 
-test("a session shows the work of a sub-agent, a notice, the size of the context and the agent's title", async () => {
+test("a session shows the work of a sub-agent, a notice, an exceeded limit, the size of the context and the agent's title", async () => {
   const agents = new ScriptedAgents();
   const gateway = await startTestGateway({ catalogue: agents.catalogue });
   const client = await gateway.connect();
@@ -19,6 +20,7 @@ test("a session shows the work of a sub-agent, a notice, the size of the context
   output.emit({ type: "subagent.text", parentToolCallId, kind: "message", text: "The cookie expires at once." });
   output.emit({ type: "tool_result", toolCallId: "task", output: null });
   output.emit({ type: "agent.notice", severity: "warning", title: "The usage limit is near.", description: "It resets at noon." });
+  output.emit(exceededLimit("memory", 2 ** 32, false, { killed: "program", program: "node" }));
   output.text("The cookie is the cause.");
   output.emit({ type: "usage.updated", inputTokens: 90_000, outputTokens: 400, context: { used: 50_000, size: 200_000 } });
   agents.context?.titleChanged?.("Login repair");
@@ -28,6 +30,7 @@ test("a session shows the work of a sub-agent, a notice, the size of the context
   await page.getByRole("heading", { name: "Login repair", level: 1 }).waitFor();
   await page.getByText("50,000 of 200,000 tokens").waitFor();
   await page.getByText("The usage limit is near: It resets at noon.").waitFor();
+  expect(await page.locator(".note.bad").innerText()).toMatch(/memory limit of 4 GiB.*"node" was killed.*SANDBOX_MEMORY/);
   expect(await page.locator(".subagent").innerText()).toMatch(/^Read login\.ts\s+The cookie expires at once\.$/);
   expect(await findingsInBothThemes(page)).toEqual([]);
 });

@@ -40,6 +40,7 @@ type AgentEventType =
   | "sandbox.provisioning"
   | "sandbox.init"
   | "sandbox.removed"
+  | "sandbox.limit_exceeded"
   | "subagent.text"
   | "agent.notice"
   | "plan.updated"

@@ -3,6 +3,7 @@ import { withSignIns } from "../home/with-sign-ins.ts";
 import { NoSandbox } from "../process/no-sandbox.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentContext, AgentEvent, AgentProvisions } from "../runtime/agent-runtime.ts";
+import { LimitsPart } from "./limits/limits-part.ts";
 import { SessionNetwork } from "./network/session-network.ts";
 import { RunnerSandbox } from "./runner-sandbox.ts";
 import type { SandboxPart } from "./sandbox-part.ts";
@@ -19,7 +20,7 @@ export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">
 export function createSandbox(options: SandboxOptions): Sandbox {
   const { isolation, home } = options.provisions;
   if (isolation === undefined) return withSignIns(new NoSandbox(), home, options.warn);
-  const parts: SandboxPart[] = [];
+  const parts: SandboxPart[] = [new LimitsPart(isolation, options)];
   if (!isolation.sharesNetwork) parts.push(new SessionNetwork({ ...options, isolation }));
   return withSignIns(new RunnerSandbox({ ...options, isolation, home, parts }), home, options.warn);
 }

@@ -65,6 +65,13 @@ export class Metrics {
     registers: this.#registers,
   });
 
+  readonly exceededLimits = new Counter({
+    name: "diminuendo_sandbox_limits_exceeded_total",
+    help: "Times that sessions exceeded a limit of their sandbox, by resource and by what was killed.",
+    labelNames: ["resource", "killed"],
+    registers: this.#registers,
+  });
+
   readonly events = new Counter({
     name: "diminuendo_events_total",
     help: "Durable events that were committed.",

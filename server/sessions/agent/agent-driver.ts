@@ -102,6 +102,7 @@ export class AgentDriver {
       if (starting.signal.aborted && this.#starting !== starting) return;
       this.#starting = undefined;
       this.#profile = undefined;
+      this.#handOverReports();
       this.#options.report({ kind: "activation_failed", ...this.#failureOf(error, "AGENT_UNAVAILABLE") });
       return;
     }
@@ -172,7 +173,8 @@ export class AgentDriver {
         ? runUnprompted(instance, turn)
         : instance.prompt({ text: prompt, attachments: attachments.map((attachment) => this.#local(attachment)) }, turn);
       if (startedBy === "agent" && this.#options.state().queue.length > 0) this.finishSoon();
-      outcome = this.#secrets.removeFrom(await playing);
+      const played = await playing;
+      outcome = this.#secrets.removeFrom(played.kind === "failed" ? this.#sandboxReports.explain(played) : played);
     } catch (error) {
       outcome = { kind: "failed", ...this.#failureOf(error, "AGENT_FAILED") };
     }
@@ -356,15 +358,22 @@ export class AgentDriver {
 
   async #onExit(instance: AgentInstance, exit: TurnFailure | null): Promise<void> {
     if (this.#instance !== instance) return;
-    const failure = this.#secrets.removeFrom(exit);
+    const failure = this.#secrets.removeFrom(exit && this.#sandboxReports.explain(exit));
     this.#instance = undefined;
     this.#profile = undefined;
     this.#lateGuidance = [];
     // A turn that has completed stays completed if its agent exits while the file versions are being stored.
     await this.#ending;
+    this.#handOverReports();
     if (this.#turn !== undefined) await this.#endTurn(this.#turn, { kind: "agent_exited", failure });
     else this.#options.report({ kind: "agent_exited", failure });
     this.#clearTimers();
+  }
+
+  /** Passes the events that wait for a turn to the session. An agent host drops this driver when its agent has ended. */
+  #handOverReports(): void {
+    const events = this.#sandboxReports.takeHeld();
+    if (events.length > 0) this.#options.report({ kind: "held", events: this.#secrets.removeFrom(events) });
   }
 
   /** Ends a turn whose agent timed out or exceeded a limit. */
@@ -408,7 +417,7 @@ export class AgentDriver {
 
   /** Converts an error caused by the agent to a failure that clients may see. */
   #failureOf(error: unknown, code: "AGENT_UNAVAILABLE" | "AGENT_FAILED"): TurnFailure {
-    return this.#secrets.removeFrom(failureOf(error, code));
+    return this.#secrets.removeFrom(this.#sandboxReports.explain(failureOf(error, code)));
   }
 
   #startIdleTimer(): void {

@@ -1,20 +1,28 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentEvent, TurnOutput } from "../../agents/runtime/agent-runtime.ts";
+import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
+import { truncate } from "../../core/security/error-message.ts";
 import { RejectedHosts } from "./rejected-hosts.ts";
 
 /** Maximum number of events that wait for a turn. */
 const MAX_HELD = 20;
+/** Time in ms after a kill because of a limit in which a failure of the agent is attributed to it. */
+const CONSEQUENCE_MS = 10_000;
 
 /** Passes the events of a sandbox to the running turn. Holds the latest ones until the next turn if none is running. */
 export class SandboxReports {
   readonly #turn: () => Pick<TurnOutput, "emit"> | undefined;
   #held: AgentEvent[] = [];
   #hosts = { running: new RejectedHosts(), next: new RejectedHosts() };
+  #lastKill: { readonly message: string; readonly at: number } | undefined;
 
   constructor(turn: () => Pick<TurnOutput, "emit"> | undefined) {
     this.#turn = turn;
   }
 
   report(given: AgentEvent): void {
+    if (given.type === "sandbox.limit_exceeded" && given.killed !== "nothing")
+      this.#lastKill = { message: given.message, at: performance.now() };
     const turn = this.#turn();
     const event = this.#hosts[turn === undefined ? "next" : "running"].filter(given);
     if (event === null) return;
@@ -24,7 +32,21 @@ export class SandboxReports {
 
   /** Passes the held events on. Call it when a turn has started. */
   flush(): void {
+    this.#lastKill = undefined;
     this.#hosts = { running: this.#hosts.next, next: new RejectedHosts() };
     for (const event of this.#held.splice(0)) this.#turn()?.emit(event);
+  }
+
+  /** Removes and returns the held events. */
+  takeHeld(): AgentEvent[] {
+    return this.#held.splice(0);
+  }
+
+  /** Adds the cause to the failure of an agent whose sandbox has just killed programs. */
+  explain<Failure extends TurnFailure>(failure: Failure): Failure {
+    const kill = this.#lastKill;
+    const isCrash = failure.code === "AGENT_FAILED" || failure.code === "AGENT_UNAVAILABLE";
+    if (kill === undefined || !isCrash || performance.now() - kill.at > CONSEQUENCE_MS) return failure;
+    return { ...failure, message: truncate(`${kill.message} ${failure.message}`, LIMITS.errorMessageLength) };
   }
 }

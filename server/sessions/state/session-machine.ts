@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentCommand } from "../../../generated/gateway/types.ts";
+import type { AgentEvent } from "../../agents/runtime/agent-runtime.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { retryIn } from "./active-turn.ts";
@@ -54,6 +55,8 @@ export type Input =
   | ({ readonly kind: "activation_failed" } & TurnFailure)
   /** Output of the agent in a turn. */
   | { readonly kind: "update"; readonly event: TurnEventBody }
+  /** Events of a sandbox that no turn had received when its agent ended. */
+  | { readonly kind: "held"; readonly events: readonly AgentEvent[] }
   /** The agent reported its settings. */
   | ({ readonly kind: "settings" } & SettingsReport)
   /** The agent reported its commands. */
@@ -133,6 +136,10 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       break;
     case "update":
       update(builder, input.event);
+      break;
+    case "held":
+      builder.set({ heldEvents: input.events });
+      builder.emitHeld();
       break;
     case "ask":
       ask(builder, input.turnId, input.request);

@@ -11,6 +11,7 @@ import type {
   TurnUsage,
 } from "../../../generated/gateway/types.ts";
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
+import type { AgentEvent } from "../../agents/runtime/agent-runtime.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import { truncate } from "../../core/security/error-message.ts";
@@ -77,6 +78,8 @@ export interface SessionState {
   /** Latest settings reported by the agent; null if there were none since the session was loaded. */
   readonly settings: AgentSettings | null;
   readonly commands: readonly AgentCommand[];
+  /** Events of the sandbox of an agent that has exited, which wait for the next turn. */
+  readonly heldEvents: readonly AgentEvent[];
 }
 
 /** Side effect requested by the state machine and executed by `SessionRuntime`. */
@@ -137,6 +140,7 @@ export function initialState(
     isAgentOutdated: false,
     settings: null,
     commands: [],
+    heldEvents: [],
   };
 }
 
@@ -200,6 +204,15 @@ export class StepBuilder {
       ...(shown.length === 0 ? {} : { attachments: [...shown] }),
     });
     this.set({ active: { turn, phase: "starting", startedAt: now, text: "", work: NO_WORK, usage: NO_USAGE } });
+    this.emitHeld();
+  }
+
+  /** Adds the held events to the running turn, if there is one. */
+  emitHeld(): void {
+    const { active, heldEvents } = this.state;
+    if (active === null || heldEvents.length === 0) return;
+    for (const event of heldEvents) this.emit({ ...event, turnId: active.turn.turnId } as TurnEventBody);
+    this.set({ heldEvents: [] });
   }
 
   /** Ends the running turn, after its unfinished steps. */

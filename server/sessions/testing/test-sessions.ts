@@ -48,6 +48,7 @@ export async function openTestSessions(): Promise<TestSessions> {
     isWatched: () => true,
     now: Date.now,
     onTurn: () => () => undefined,
+    onLimitExceeded: () => undefined,
     onActivity: () => undefined,
     onQueued: () => undefined,
     logger: testLog(),

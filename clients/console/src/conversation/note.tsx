@@ -17,8 +17,9 @@ export function Note({ event }: { event: NoteEvent }): JSX.Element | null {
   }
   const content = explanationOf(event);
   if (content === null) return null;
+  const isError = event.type === "sandbox.limit_exceeded" || (event.type === "agent.notice" && event.severity === "error");
   return (
-    <p class={event.type === "agent.notice" && event.severity === "error" ? "note bad" : "note"}>
+    <p class={isError ? "note bad" : "note"}>
       <Icon name="alert" />
       {visibleText(content)}
     </p>
@@ -36,6 +37,8 @@ function explanationOf(event: Exclude<NoteEvent, { type: "steered" }>): string |
       return text.mcpServerFailed(event.name, event.reason);
     case "files_skipped":
       return text.filesSkipped(event.count);
+    case "sandbox.limit_exceeded":
+      return event.message;
     case "sandbox.provisioning":
       return event.message ?? text.sandboxStarts;
     case "sandbox.init":

@@ -40,6 +40,7 @@ import type {
   RoomPresence,
   RoomSynced,
   SandboxInit,
+  SandboxLimitExceeded,
   SandboxProvisioning,
   SandboxRemoved,
   ServerShutdown,
@@ -139,6 +140,7 @@ export interface EventMap {
   "context.restored": ContextRestored;
   "subagent.text": SubagentText;
   "agent.notice": AgentNotice;
+  "sandbox.limit_exceeded": SandboxLimitExceeded;
   history: History;
   events: Events;
   file_list: FileList;
@@ -207,5 +209,6 @@ export type DurableEventMap = Pick<
   | "context.restored"
   | "subagent.text"
   | "agent.notice"
+  | "sandbox.limit_exceeded"
   | "mcp_server.failed"
 >;

@@ -88,6 +88,7 @@ export function itemsOf(event: DurableEvent): readonly TurnItem[] {
     case "sandbox.provisioning":
     case "sandbox.init":
     case "sandbox.removed":
+    case "sandbox.limit_exceeded":
       return [{ type: "note", key: `note ${event.seq}`, event } satisfies NoteItem];
     default:
       // Events of later versions are skipped, too.

@@ -17,6 +17,7 @@ import type {
   QuestionAnswered,
   QueuedTurn,
   SandboxInit,
+  SandboxLimitExceeded,
   SandboxProvisioning,
   SandboxRemoved,
   SessionStatus,
@@ -242,6 +243,7 @@ export type NoteEvent =
   | McpServerFailed
   | SandboxProvisioning
   | SandboxInit
+  | SandboxLimitExceeded
   | SandboxRemoved;
 
 /** A file that was changed once or more, by the agent or because a user restored an earlier version. */

@@ -5,10 +5,18 @@ import type {
   ContextRestored,
   FilesSkipped,
   McpServerFailed,
+  SandboxLimitExceeded,
 } from "../../../../generated/gateway/types.ts";
 
 /** Events that people should know of, but for which the protocol has no update. */
-export type NoticeEvent = AgentNotice | AgentRetrying | AgentStarting | ContextRestored | FilesSkipped | McpServerFailed;
+export type NoticeEvent =
+  | AgentNotice
+  | AgentRetrying
+  | AgentStarting
+  | ContextRestored
+  | FilesSkipped
+  | McpServerFailed
+  | SandboxLimitExceeded;
 
 /** Returns the text that explains an event to the user of an editor; null if there is nothing to explain. */
 export function noticeOf(event: NoticeEvent): string | null {
@@ -25,6 +33,8 @@ export function noticeOf(event: NoticeEvent): string | null {
       return contextNotice(event);
     case "mcp_server.failed":
       return `The MCP server ${event.name} is not available. ${event.reason}`;
+    case "sandbox.limit_exceeded":
+      return event.message;
     case "files_skipped":
       return `Changed files without a stored version: ${event.count} (${event.reason}).`;
   }

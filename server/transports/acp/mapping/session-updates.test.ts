@@ -145,6 +145,11 @@ describe("notices", () => {
       { type: "agent.retrying", reason: "overloaded", retryAt: 0, message: "Busy." },
       "The model is overloaded. Retrying in 1 s. Reason: Busy.",
     ],
+    [
+      "an exceeded limit",
+      { type: "sandbox.limit_exceeded", resource: "disk", limit: 1, killed: "nothing", setting: "S", message: "The disk is almost full." },
+      "The disk is almost full.",
+    ],
     ["skipped files", { type: "files_skipped", count: 7, reason: "storage" }, "Changed files without a stored version: 7 (storage)."],
   ])("%s is a thought that names its event", (_, body, notice) => {
     const updates = new SessionUpdates({ cwd: CWD });

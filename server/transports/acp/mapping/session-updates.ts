@@ -107,6 +107,7 @@ export class SessionUpdates {
       case "agent.retrying":
       case "context.restored":
       case "mcp_server.failed":
+      case "sandbox.limit_exceeded":
       case "files_skipped":
         return this.#notice(event, messageId);
       case "settings.updated":
@@ -151,7 +152,17 @@ function metaOf(event: DurableEvent, isLast: boolean): Record<string, unknown> {
   if ("turnId" in event && event.turnId !== undefined) meta.turnId = event.turnId;
   if (event.type === "turn_started" || event.type === "steered") meta.userId = event.userId;
   if (event.type === "turn_started" && event.clientTurnId !== undefined) meta.clientTurnId = event.clientTurnId;
-  if (["agent.starting", "agent.notice", "agent.retrying", "context.restored", "files_skipped", "mcp_server.failed"].includes(event.type))
+  if (
+    [
+      "agent.starting",
+      "agent.notice",
+      "agent.retrying",
+      "context.restored",
+      "files_skipped",
+      "mcp_server.failed",
+      "sandbox.limit_exceeded",
+    ].includes(event.type)
+  )
     meta.notice = event.type;
   if ("parentToolCallId" in event && event.parentToolCallId !== undefined) {
     meta.parentToolCallId = toolCallIdOf(event.turnId, event.parentToolCallId);

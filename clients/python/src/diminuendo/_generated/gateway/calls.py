@@ -43,6 +43,7 @@ from .types import (
     RoomPresence,
     RoomSynced,
     SandboxInit,
+    SandboxLimitExceeded,
     SandboxProvisioning,
     SandboxRemoved,
     ServerShutdown,
@@ -178,6 +179,7 @@ EventType: TypeAlias = Literal[
     "context.restored",
     "subagent.text",
     "agent.notice",
+    "sandbox.limit_exceeded",
     "history",
     "events",
     "file_list",
@@ -239,6 +241,7 @@ DurableEventType: TypeAlias = Literal[
     "context.restored",
     "subagent.text",
     "agent.notice",
+    "sandbox.limit_exceeded",
     "mcp_server.failed",
 ]
 """The `type` of a durable event."""
@@ -302,6 +305,7 @@ ServerEvent: TypeAlias = Union[
     ContextRestored,
     SubagentText,
     AgentNotice,
+    SandboxLimitExceeded,
     History,
     Events,
     FileList,
@@ -357,6 +361,7 @@ TurnEvent: TypeAlias = Union[
     ContextRestored,
     SubagentText,
     AgentNotice,
+    SandboxLimitExceeded,
     McpServerFailed,
 ]
 """An event that can belong to a turn."""

@@ -2702,6 +2702,38 @@ class SandboxRemoved(TypedDict):
     """Human-readable status message."""
 
 
+class SandboxLimitExceeded(TypedDict):
+    """The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
+    `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again. An event from outside of a turn is sent
+    in the next turn.
+    """
+
+    type: Literal["sandbox.limit_exceeded"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    resource: Literal["processes", "memory", "disk"]
+    """- `processes`: processes and threads.
+    - `memory`: memory of the processes, and files in `/tmp` and `/dev/shm`.
+    - `disk`: the session has written to a disk whose free space is below the reserve.
+    """
+    limit: Count
+    """Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk."""
+    killed: Literal["program", "sandbox", "nothing"]
+    """- `program`: one program was killed, with those that it had started.
+    - `sandbox`: all programs were killed, including the agent, and the temporary files were deleted.
+    - `nothing`: the program that wrote to the disk had already finished.
+    """
+    program: NotRequired[str]
+    """Name that the killed program had given itself. Present if `killed` is `program`."""
+    setting: str
+    """Setting that changes the limit: a variable such as `SANDBOX_MEMORY`, or a field of the agent's entry such as `sandbox.memory`."""
+    message: ErrorMessage
+    """Explanation of all this for users."""
+
+
 class PlanEntry(TypedDict):
     """A step of the agent's plan."""
 
@@ -2986,6 +3018,7 @@ DurableEvent: TypeAlias = Union[
     SandboxProvisioning,
     SandboxInit,
     SandboxRemoved,
+    SandboxLimitExceeded,
     PlanUpdated,
     CommandsUpdated,
     SettingsUpdated,

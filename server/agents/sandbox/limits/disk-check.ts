@@ -1,0 +1,99 @@
+import { stat } from "node:fs/promises";
+import type { Offender } from "./choose-offender.ts";
+import { DiskAccount, type Space } from "./disk-account.ts";
+import { hasGrown, holdersOfDeletedFiles, reserveOf, sampleOf } from "./disk-use.ts";
+import { type LimitCheck, limitWatcher } from "./limit-watcher.ts";
+import type { MachineCounters } from "./machine-counters.ts";
+import { PacedTask, TimeBudget } from "./paced-task.ts";
+import type { TreeProcess } from "./process-tree.ts";
+import type { WatchedSandbox } from "./watched-sandbox.ts";
+
+const SAMPLE_BUDGET = new TimeBudget(1_000);
+const SEARCH_BUDGET = new TimeBudget(30_000);
+/** Age in ms up to which a deleted file is attributed to the writers that were found. */
+const RECENT_MS = 60_000;
+const NOBODY = { name: "", pids: [] };
+
+/** Keeps a sandbox out of the reserve of one file system. */
+export class DiskCheck implements LimitCheck {
+  readonly disk: { readonly device: number; readonly folder: string };
+  readonly #sandbox: WatchedSandbox;
+  readonly #folders: readonly string[];
+  readonly #account: DiskAccount;
+  readonly #sampling = new PacedTask(SAMPLE_BUDGET);
+  readonly #searching = new PacedTask(SEARCH_BUDGET);
+  /** Number of times that the check has stopped the sandbox. */
+  #stops = 0;
+
+  private constructor(sandbox: WatchedSandbox, disk: DiskCheck["disk"], folders: readonly string[], reserve: Space) {
+    this.#sandbox = sandbox;
+    this.disk = disk;
+    this.#folders = folders;
+    this.#account = new DiskAccount(reserve);
+  }
+
+  /** Returns a check for each file system that has one of the writable paths. */
+  static async forPaths(sandbox: WatchedSandbox, paths: readonly string[]): Promise<DiskCheck[]> {
+    const { diskReserve } = sandbox.limits;
+    if (diskReserve === 0) return [];
+    const folders = new Map<number, string[]>();
+    for (const path of paths) {
+      const stats = await stat(path).catch(() => null);
+      if (stats?.isDirectory()) folders.set(stats.dev, [...(folders.get(stats.dev) ?? []), path]);
+    }
+    return Promise.all(
+      [...folders].map(async ([device, all]) => {
+        const [folder = ""] = all;
+        return new DiskCheck(sandbox, { device, folder }, all, await reserveOf(folder, diskReserve));
+      }),
+    );
+  }
+
+  poll(_counters: MachineCounters, free: Space | undefined): boolean {
+    if (free === undefined) return false;
+    const now = Date.now();
+    const samples = this.#account.observe(free, now) && this.#sampling.isReady;
+    if (samples) this.#sandbox.run(this.#sample(free, now));
+    const searches = this.#account.hasFall(now) && this.#searching.isReady;
+    if (searches) this.#sandbox.run(this.#search());
+    return samples || searches;
+  }
+
+  /** Takes a sample of the processes' counters, and kills those that keep writing. */
+  async #sample(free: Space, now: number): Promise<void> {
+    const { tree, writers } = await this.#sampling.run(async () => {
+      const tree = await this.#sandbox.tree();
+      return { tree, writers: this.#account.add(free, sampleOf(tree), now) };
+    });
+    if (this.#account.isCharged) limitWatcher.hurry();
+    if (writers.size > 0)
+      await this.#stop(this.#sandbox.offender(tree, writers), holdersOfDeletedFiles(tree, this.disk.device, now - RECENT_MS));
+  }
+
+  /** Looks for new files of the session that explain a fall of the free space. */
+  async #search(): Promise<void> {
+    const fall = this.#account.takeFall();
+    if (fall === null) return;
+    const stops = this.#stops;
+    const { isGrown, tree, holders } = await this.#searching.run(async () => {
+      const isGrown = await hasGrown(this.#folders, fall.since);
+      const tree = await this.#sandbox.tree();
+      return { isGrown, tree, holders: holdersOfDeletedFiles(tree, this.disk.device, fall.since) };
+    });
+    if (stops !== this.#stops || !(isGrown || holders.length > 0)) return;
+    const isRunning = isGrown && tree.some(({ pid }) => pid === mostActive(fall.suspects));
+    await this.#stop(isRunning && fall.suspects !== null ? this.#sandbox.offender(tree, fall.suspects) : NOBODY, holders);
+  }
+
+  /** @param holders are killed, too, because nobody could delete their files */
+  #stop(offender: Pick<Offender, "name" | "pids"> | null, holders: readonly TreeProcess[]): Promise<void> {
+    this.#stops++;
+    this.#account.reset();
+    const pids = [...(offender?.pids ?? []), ...holders.map(({ pid }) => pid)];
+    return this.#sandbox.stop("diskReserve", offender && { name: offender.name || (holders[0]?.name ?? ""), pids });
+  }
+}
+
+function mostActive(activity: ReadonlyMap<number, number> | null): number | undefined {
+  return [...(activity ?? [])].sort(([, left], [, right]) => right - left)[0]?.[0];
+}

@@ -1,0 +1,87 @@
+import type { Stats } from "node:fs";
+import { lstat, opendir, statfs } from "node:fs/promises";
+import { join } from "node:path";
+import { statFields } from "../../process/process-table.ts";
+import { ALLOWANCE, type ProcessCounters, reaches, type Sample, type Space, TICK_ACTIVITY } from "./disk-account.ts";
+import { numberAfter, readProc, unlinkedFiles } from "./proc-files.ts";
+import type { TreeProcess } from "./process-tree.ts";
+
+/** Bytes of the reserve for which one inode is reserved, as in ext4, and the largest share of all inodes. */
+const INODE_RESERVE = { bytes: 16 * 1024, share: 0.1 };
+/** Maximum number of entries that a search reads. */
+const MAX_ENTRIES = 200_000;
+/** Positions in `statFields` of the page faults and CPU times of a process and of its reaped children. */
+const FAULTS = [7, 8];
+const TIMES = [11, 12, 13, 14];
+/** Time in ms by which the times of files can lag behind the clock. */
+const CLOCK_LAG_MS = 20;
+
+/** Returns the space that a file system has left; null if the folder is gone. */
+export function freeSpace(folder: string): Promise<Space | null> {
+  return statfs(folder).then(
+    ({ bavail, bsize, ffree }) => ({ bytes: bavail * bsize, inodes: ffree }),
+    () => null,
+  );
+}
+
+/** Returns the reserve of a file system, with the inodes that belong to it. Some file systems have no limit of inodes, and report 0. */
+export async function reserveOf(folder: string, bytes: number): Promise<Space> {
+  const { files } = await statfs(folder);
+  return { bytes, inodes: Math.floor(Math.min(bytes / INODE_RESERVE.bytes, files * INODE_RESERVE.share)) };
+}
+
+export function sampleOf(tree: readonly TreeProcess[]): Sample {
+  const sample = new Map<number, ProcessCounters>();
+  for (const { pid, parent, isZombie } of tree) {
+    const io = isZombie ? "" : readProc(`${pid}/io`);
+    const fields = statFields(readProc(`${pid}/stat`));
+    if (fields.length === 1 || fields[0] === "X" || (io === "" && fields[0] === "Z")) continue;
+    const total = (positions: number[]) => positions.reduce((sum, position) => sum + Number(fields[position]), 0);
+    const written = numberAfter(io, "write_bytes:");
+    sample.set(pid, {
+      parent,
+      // Without accounting in the kernel, nobody hides the counter.
+      written: written === undefined ? (readProc("self/io") === "" ? 0 : null) : written - (numberAfter(io, "cancelled_write_bytes:") ?? 0),
+      activity: total(FAULTS) + total(TIMES) * TICK_ACTIVITY,
+    });
+  }
+  return sample;
+}
+
+/** Returns the processes that keep more than the allowance in deleted files of a device, which were created since a time. */
+export function holdersOfDeletedFiles(tree: readonly TreeProcess[], device: number, since: number): TreeProcess[] {
+  return tree.filter(({ path }) => {
+    const files = unlinkedFiles(path, "/").filter((file) => file.dev === device && isCreatedSince(file, since));
+    return files.reduce((sum, { blocks }) => sum + blocks * 512, 0) >= ALLOWANCE.bytes;
+  });
+}
+
+/** Returns whether more than the allowance was created in folders since a time. Follows no links, and reads no file. */
+export async function hasGrown(folders: readonly string[], since: number): Promise<boolean> {
+  const created = { bytes: 0, inodes: 0 };
+  const pending = [...folders];
+  let entries = 0;
+  for (const folder of pending) {
+    try {
+      const hasChanged = (await lstat(folder)).ctimeMs >= since - CLOCK_LAG_MS;
+      for await (const entry of await opendir(folder, { bufferSize: 512 })) {
+        const path = join(folder, entry.name);
+        if (entry.isDirectory()) pending.push(path);
+        const stats = hasChanged ? await lstat(path).catch(() => null) : null;
+        if (stats !== null && isCreatedSince(stats, since)) {
+          created.bytes += stats.blocks * 512;
+          created.inodes++;
+        }
+        if (reaches(created, ALLOWANCE)) return true;
+        if (++entries >= MAX_ENTRIES) return false;
+      }
+    } catch {
+      // The folder was deleted meanwhile, or cannot be read.
+    }
+  }
+  return false;
+}
+
+function isCreatedSince({ birthtimeMs, ctimeMs }: Stats, since: number): boolean {
+  return (birthtimeMs || ctimeMs) >= since - CLOCK_LAG_MS;
+}

@@ -1,0 +1,38 @@
+import { SETTING_VARIABLES } from "../../../core/config/sandbox.ts";
+import { inOneLine } from "../../../core/util/in-one-line.ts";
+import type { SandboxLimits } from "../../process/isolation.ts";
+import type { AgentEvent } from "../../runtime/agent-runtime.ts";
+
+const UNITS = ["bytes", "KiB", "MiB", "GiB", "TiB"];
+const RESOURCES = { processes: "processes", memory: "memory", diskReserve: "disk" } as const;
+
+export type ExceededLimit = Extract<AgentEvent, { type: "sandbox.limit_exceeded" }>;
+
+/** What was killed because of a limit. */
+export type LimitOutcome = { readonly killed: "nothing" | "sandbox" } | { readonly killed: "program"; readonly program: string };
+
+/**
+ * Returns the event for an exceeded limit. Pure.
+ *
+ * @param isOfEntry whether the agent's entry in the catalogue overrides the variable
+ */
+export function exceededLimit(name: keyof SandboxLimits, limit: number, isOfEntry: boolean, outcome: LimitOutcome): ExceededLimit {
+  const setting = isOfEntry ? `sandbox.${name}` : SETTING_VARIABLES[name];
+  const cause = {
+    processes: `The session exceeded its limit of ${limit} processes and threads.`,
+    memory: `The session exceeded its memory limit of ${sizeText(limit)}, which includes temporary files.`,
+    diskReserve: `The disk is almost full, and the session wrote into its reserve of ${sizeText(limit)}.`,
+  }[name];
+  const effect =
+    outcome.killed === "program"
+      ? `The program "${inOneLine(outcome.program)}" was killed.`
+      : { nothing: "Programs that keep writing will be killed.", sandbox: "All of its programs were killed." }[outcome.killed];
+  const remedy = name === "diskReserve" ? "Delete files, or ask an operator to lower" : "An operator can raise";
+  const message = `${cause} ${effect} ${remedy} ${setting}${isOfEntry ? " in the agent's entry" : ""}.`;
+  return { type: "sandbox.limit_exceeded", resource: RESOURCES[name], limit, ...outcome, setting, message };
+}
+
+function sizeText(bytes: number): string {
+  const unit = Math.min(UNITS.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
+  return `${Number((bytes / 1024 ** unit).toFixed(1))} ${UNITS[unit]}`;
+}

@@ -1,0 +1,76 @@
+import { type LimitCheck, limitWatcher } from "./limit-watcher.ts";
+import type { MachineCounters } from "./machine-counters.ts";
+import type { MemoryMeter, MemoryUse } from "./memory-meter.ts";
+import { PacedTask, TimeBudget } from "./paced-task.ts";
+import type { TreeProcess } from "./process-tree.ts";
+import type { WatchedSandbox } from "./watched-sandbox.ts";
+
+const BUDGET = new TimeBudget(2_000);
+/** Growth of the memory between two measurements, as a share of the limit, from which on a sandbox is active. */
+const ACTIVE_GROWTH = 0.01;
+
+interface Usage {
+  readonly tree: readonly TreeProcess[];
+  readonly threads: number;
+  /** Null if the sandbox has too many threads. */
+  readonly memory: MemoryUse | null;
+}
+
+/** Enforces the limits of processes and memory. Measures only if the machine has handed out more than the sandbox had left. */
+export class UsageCheck implements LimitCheck {
+  readonly #sandbox: WatchedSandbox;
+  readonly #meter: MemoryMeter;
+  readonly #task = new PacedTask(BUDGET);
+  /** Values of the machine's counters up to which the sandbox is within its limits. */
+  #safe = { started: 0, allocated: 0 };
+  #last = { threads: 0, bytes: 0 };
+  #isStopping = false;
+
+  constructor(sandbox: WatchedSandbox, meter: MemoryMeter) {
+    this.#sandbox = sandbox;
+    this.#meter = meter;
+  }
+
+  poll(counters: MachineCounters): boolean {
+    const isSafe = counters.started <= this.#safe.started && counters.allocated <= this.#safe.allocated;
+    if (isSafe || this.#isStopping || !this.#task.isReady) return false;
+    this.#sandbox.run(this.#check(counters));
+    return true;
+  }
+
+  async #check(counters: MachineCounters): Promise<void> {
+    const { limits } = this.#sandbox;
+    const usage = await this.#task.run(() => this.#measure(counters));
+    const { threads, memory } = usage;
+    const bytes = memory?.total ?? 0;
+    if (threads > this.#last.threads || bytes - this.#last.bytes > limits.memory * ACTIVE_GROWTH) limitWatcher.hurry();
+    this.#last = { threads, bytes };
+    this.#safe = { started: counters.started + limits.processes - threads, allocated: counters.allocated + limits.memory - bytes };
+    if (memory !== null && bytes <= limits.memory) return;
+    this.#isStopping = true;
+    await this.#stop(usage).finally(() => {
+      this.#isStopping = false;
+    });
+  }
+
+  async #measure({ shared }: MachineCounters): Promise<Usage> {
+    const { limits } = this.#sandbox;
+    const tree = await this.#sandbox.tree();
+    const threads = tree.reduce((sum, process) => sum + process.threads, 0);
+    return { tree, threads, memory: threads > limits.processes ? null : await this.#meter.measure(tree, limits.memory, shared) };
+  }
+
+  async #stop({ tree, threads, memory }: Usage): Promise<void> {
+    const sandbox = this.#sandbox;
+    if (memory === null) {
+      const uses = new Map(tree.map((process) => [process.pid, process.threads]));
+      return sandbox.stop("processes", sandbox.isOverrun(threads) ? null : sandbox.offender(tree, uses));
+    }
+    // Measuring takes time. If the offender has exited meanwhile, the next largest process must not be blamed in its place.
+    const blamed = sandbox.offender(tree, memory.byProcess);
+    if (blamed === null || memory.files > blamed.use) return sandbox.stop("memory", null);
+    const running = new Set((await sandbox.tree()).map(({ pid }) => pid));
+    const pids = blamed.pids.filter((pid) => running.has(pid));
+    if (pids.length > 0) await sandbox.stop("memory", { name: blamed.name, pids });
+  }
+}

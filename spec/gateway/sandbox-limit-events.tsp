@@ -1,0 +1,41 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/**
+ * The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
+ * `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again. An event from outside of a turn is sent
+ * in the next turn.
+ */
+@event
+@durable
+@chapter("Turns")
+model SandboxLimitExceeded {
+  ...TurnEvent<"sandbox.limit_exceeded">;
+
+  /**
+   * - `processes`: processes and threads.
+   * - `memory`: memory of the processes, and files in `/tmp` and `/dev/shm`.
+   * - `disk`: the session has written to a disk whose free space is below the reserve.
+   */
+  resource: "processes" | "memory" | "disk";
+
+  /** Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk. */
+  limit: Count;
+
+  /**
+   * - `program`: one program was killed, with those that it had started.
+   * - `sandbox`: all programs were killed, including the agent, and the temporary files were deleted.
+   * - `nothing`: the program that wrote to the disk had already finished.
+   */
+  killed: "program" | "sandbox" | "nothing";
+
+  /** Name that the killed program had given itself. Present if `killed` is `program`. */
+  program?: string;
+
+  /** Setting that changes the limit: a variable such as `SANDBOX_MEMORY`, or a field of the agent's entry such as `sandbox.memory`. */
+  setting: string;
+
+  /** Explanation of all this for users. */
+  message: ErrorMessage;
+}
