@@ -1,10 +1,10 @@
-import { readdir, readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { cpuTime } from "../cpu-time.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { startGateway } from "../gateway-process.ts";
-import { inTemporaryFolder } from "../processes.ts";
+import { inTemporaryFolder, startedWith } from "../processes.ts";
 import { percentile, report } from "../result.ts";
 
 /*
@@ -86,10 +86,3 @@ await inTemporaryFolder(async (folder) => {
   });
 });
 process.exit(0);
-
-/** Returns the processes whose command line has a path. */
-async function startedWith(path: string): Promise<number[]> {
-  const pids = (await readdir("/proc")).filter((name) => /^\d+$/.test(name));
-  const lines = await Promise.all(pids.map((pid) => readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "")));
-  return pids.filter((_, index) => lines[index]?.split("\0").includes(path)).map(Number);
-}
