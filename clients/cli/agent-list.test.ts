@@ -48,3 +48,17 @@ test.each([
 ])("the price %j is shown as %s", (pricing, shown) => {
   expect(agentList([{ ...agent, pricing }])).toContain(`  ${shown}  `);
 });
+
+test("each note about sandboxes appears once, with the agents that it concerns", () => {
+  const exempt = { state: "exempt", cause: "It starts docker.", remedy: "Start it directly.", exceptions: [] };
+  const shared = { state: "active", exceptions: [{ kind: "network", cause: "It shares the network.", remedy: "Set SANDBOX_HOSTS." }] };
+  const states = { a: exempt, b: shared, c: exempt, d: { state: "active", exceptions: [] }, e: { state: "off", exceptions: [] } };
+  const list = agentList(Object.entries(states).map(([agentType, sandbox]) => ({ ...agent, agentType, sandbox })));
+  expect(list.split("\n\n")[1]?.split("\n")).toEqual([
+    "d: Sessions run in a sandbox.",
+    "a, c: No sandbox. It starts docker.",
+    "  Start it directly.",
+    "b: Sandbox with an exception. It shares the network.",
+    "  Set SANDBOX_HOSTS.",
+  ]);
+});

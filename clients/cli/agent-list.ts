@@ -1,4 +1,5 @@
 import type { Agent, AgentPricing, TokenPricing } from "#sdk";
+import { sandboxNotes } from "../shared/sandbox-notes.ts";
 import { columns } from "./output.ts";
 import { oneLine } from "./style.ts";
 
@@ -24,7 +25,26 @@ export function agentList(agents: readonly Agent[], width?: number): string {
     problem === undefined ? [] : [`${agentType}: ${oneLine(problem, PROBLEM_LENGTH)}`],
   );
   const table = columns([["AGENT", "MODEL", "CREDITS", "DESCRIPTION"], ...rows], width);
-  return [table, ...(problems.length === 0 ? [] : ["", ...problems])].join("\n");
+  return [[table], problems, sandboxLines(agents)]
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join("\n"))
+    .join("\n\n");
+}
+
+/** Names the agents that have a sandbox, and gives each note about sandboxes once, with the agents that it concerns. */
+function sandboxLines(agents: readonly Agent[]): string[] {
+  const names = (some: readonly Pick<Agent, "agentType">[]) => some.map(({ agentType }) => agentType).join(", ");
+  const isolated = agents.filter(({ sandbox }) => sandbox?.state === "active" && sandbox.exceptions.length === 0);
+  const notes = agents.flatMap(({ agentType, sandbox }) =>
+    sandboxNotes(sandbox).map(({ title, cause, remedy }) => ({
+      agentType,
+      text: `${title}. ${oneLine(cause, PROBLEM_LENGTH)}\n  ${oneLine(remedy, PROBLEM_LENGTH)}`,
+    })),
+  );
+  return [
+    ...(isolated.length === 0 ? [] : [`${names(isolated)}: Sessions run in a sandbox.`]),
+    ...[...Map.groupBy(notes, ({ text }) => text)].map(([text, concerned]) => `${names(concerned)}: ${text}`),
+  ];
 }
 
 function priceOf({ turn = "0" }: AgentPricing, tokens: TokenPricing): string {

@@ -1,4 +1,4 @@
-import type { JsonObject } from "../trace/format.ts";
+import type { Json, JsonObject } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import type { Mutant } from "./mutant.ts";
 import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onSocket } from "./tamper.ts";
@@ -6,6 +6,10 @@ import { changed, confusingIdentities, onClientFrame, onHttp, onServerFrame, onS
 /** Returns a frame with its session changed. */
 function withSession(frame: JsonObject, fields: JsonObject): JsonObject {
   return isObject(frame["session"]) ? changed(frame, { session: changed(frame["session"], fields) }) : frame;
+}
+
+function withoutSandbox(agent: Json): Json {
+  return isObject(agent) ? Object.fromEntries(Object.entries(agent).filter(([name]) => name !== "sandbox")) : agent;
 }
 
 /** Creates a mutant that changes the body of successful responses below a path. */
@@ -91,6 +95,9 @@ export const ACTIVITY_MUTANTS: readonly Mutant[] = [
     { name: "offer-without-options", rule: "REST-AGENT-SETTINGS-2", about: "Omits the options that an agent offers." },
     /\/agents\/[^/]+\/settings$/,
     (body) => ({ ...body, options: [] }),
+  ),
+  onBody({ name: "sandbox-not-reported", rule: "REST-AGENT-SANDBOX-1", about: "Omits the state of sandboxes." }, /\/agents$/, (body) =>
+    Array.isArray(body["items"]) ? { ...body, items: body["items"].map(withoutSandbox) } : body,
   ),
   onBody(
     { name: "settings-without-modes", rule: "REST-AGENT-SETTINGS-1", about: "Omits the modes." },

@@ -19,6 +19,7 @@ import type {
   AgentPage,
   AgentPricing,
   AgentRetrying,
+  AgentSandbox,
   AgentSettings,
   AgentSignIn,
   AgentSignInMethod,
@@ -201,6 +202,7 @@ import type {
   RoomSynced,
   RunError,
   RunningTurn,
+  SandboxException,
   SandboxInit,
   SandboxLimitExceeded,
   SandboxProvisioning,
@@ -1380,6 +1382,7 @@ export function serializeAgent(value: Agent): string {
   if (value.model !== undefined) json += ",\"model\":" + JSON.stringify(value.model);
   if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeAgentModel).join(",")}]`;
   if (value.pricing !== undefined) json += ",\"pricing\":" + serializeAgentPricing(value.pricing);
+  if (value.sandbox !== undefined) json += ",\"sandbox\":" + serializeAgentSandbox(value.sandbox);
   if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
   return json + "}";
 }
@@ -1679,6 +1682,13 @@ export function serializeAgentPricing(value: AgentPricing): string {
   return json + "}";
 }
 
+export function serializeAgentSandbox(value: AgentSandbox): string {
+  let json = "{\"state\":" + (JSON.stringify(value.state) ?? "null") + ",\"exceptions\":" + `[${value.exceptions.map(serializeSandboxException).join(",")}]`;
+  if (value.cause !== undefined) json += ",\"cause\":" + JSON.stringify(value.cause);
+  if (value.remedy !== undefined) json += ",\"remedy\":" + JSON.stringify(value.remedy);
+  return json + "}";
+}
+
 export function serializeRoomHistory(value: RoomHistory): string {
   return "{\"enabled\":" + value.enabled + ",\"limit\":" + jsonNumber(value.limit) + "}";
 }
@@ -1766,6 +1776,10 @@ export function serializeTokenPricing(value: TokenPricing): string {
   if (value.cacheWriteTokens !== undefined) json += ",\"cacheWriteTokens\":" + JSON.stringify(value.cacheWriteTokens);
   if (value.outputTokens !== undefined) json += ",\"outputTokens\":" + JSON.stringify(value.outputTokens);
   return `{${json.slice(1)}}`;
+}
+
+export function serializeSandboxException(value: SandboxException): string {
+  return "{\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"cause\":" + JSON.stringify(value.cause) + ",\"remedy\":" + JSON.stringify(value.remedy) + "}";
 }
 
 export function serializeActiveHours(value: ActiveHours): string {

@@ -69,6 +69,11 @@ export interface AcpAgent {
    * the agent host, and the next gateway continues with it.
    */
   outlivesGateway?: boolean;
+  /**
+   * Settings of the agent's sandboxes, or `true` for those of the gateway. `SANDBOX=off` rejects both. With `false`, the agent runs without
+   * a sandbox, which `SANDBOX=required` rejects.
+   */
+  sandbox?: AgentSandboxSettings | boolean;
   /** Program to run: a path, or a name to look up in `PATH`. */
   command: string;
   /** Command-line arguments. */
@@ -281,6 +286,8 @@ export interface Agent {
   models?: AgentModel[];
   /** Price of the agent's turns. Absent if they are free. */
   pricing?: AgentPricing;
+  /** Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine. */
+  sandbox?: AgentSandbox;
   /** Requirement that the agent lacks, for example a key. Absent if nothing is known to be missing. */
   problem?: string;
 }
@@ -427,6 +434,31 @@ export interface AgentRetrying {
   retryAt: UnixMillis;
   /** Explanation given by the endpoint. Absent if it gave none. */
   message?: ErrorMessage;
+}
+
+/** Isolation of an agent's sessions. In a cluster, it is that of the gateway with the least isolation. */
+export interface AgentSandbox {
+  state: SandboxState;
+  /** Reason why sessions have no sandbox. Absent if they have one, and if sandboxes are off in development mode. */
+  cause?: string;
+  /** Steps by which the operator gives sessions a sandbox. Present together with `cause`. */
+  remedy?: string;
+  /** Exceptions of the sandboxes. Empty unless `state` is `active`. */
+  exceptions: SandboxException[];
+}
+
+/** Settings of an agent's sandboxes. Each one replaces a variable of the gateway. */
+export interface AgentSandboxSettings {
+  /** Hosts that sessions may reach, in place of `SANDBOX_HOSTS`. */
+  hosts?: string[];
+  /** Absolute paths that sessions may read, in place of `SANDBOX_READ`. */
+  read?: string[];
+  /** Maximum number of processes and threads of a session, in place of `SANDBOX_PROCESSES`. */
+  processes?: number;
+  /** Maximum memory of a session, for example `8GiB`, in place of `SANDBOX_MEMORY`. */
+  memory?: string;
+  /** Disk space that sessions must leave free, for example `500MiB`, in place of `SANDBOX_DISK_RESERVE`. */
+  diskReserve?: string;
 }
 
 /** Modes, options and commands of a session's agent, as it last reported them. */
@@ -1632,6 +1664,11 @@ export interface DemoAgent {
    * first one is used.
    */
   default?: boolean;
+  /**
+   * Settings of the agent's sandboxes, or `true` for those of the gateway. `SANDBOX=off` rejects both. With `false`, the agent runs without
+   * a sandbox, which `SANDBOX=required` rejects.
+   */
+  sandbox?: AgentSandboxSettings | boolean;
   /** Script to play: `echo` repeats the prompt; `coding-agent` plays a complete turn in the workspace. */
   script: "echo" | "coding-agent";
 }
@@ -1764,6 +1801,11 @@ export interface EnsembleAgent {
    * the agent host, and the next gateway continues with it.
    */
   outlivesGateway?: boolean;
+  /**
+   * Settings of the agent's sandboxes, or `true` for those of the gateway. `SANDBOX=off` rejects both. With `false`, the agent runs without
+   * a sandbox, which `SANDBOX=required` rejects.
+   */
+  sandbox?: AgentSandboxSettings | boolean;
   /**
    * Provider or protocol of the endpoint. `openai` is chat completions, which most servers offer; OpenAI's own address receives requests
    * to its Responses API instead. `openai-responses` is the Responses API, or chat completions if the server lacks it. `ensemble` is an
@@ -2718,6 +2760,8 @@ export interface HostedAgent {
   isStopping: boolean;
   /** True if the agent has to be started again before the next turn, because its MCP servers have changed. */
   isOutdated?: boolean;
+  /** Digest of the rules of the agent's sandbox; absent without one. A gateway with other rules starts the agent again before the next turn. */
+  isolation?: string;
   /** Number of times that users have steered the turn. */
   steered: number;
   /** IDs of its questions and permission requests that have no answer. */
@@ -5257,6 +5301,21 @@ export interface RunningTurn {
   startedAt: UnixMillis;
 }
 
+/** A part of the gateway's machine that sandboxes share. */
+export interface SandboxException {
+  kind: SandboxExceptionKind;
+  /** Description of the exception and its reason. */
+  cause: string;
+  /** Steps by which the operator ends the exception. */
+  remedy: string;
+}
+
+/**
+ * Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder. Later
+ * versions may add others.
+ */
+export type SandboxExceptionKind = string | "network" | "home_files";
+
 /** The sandbox is ready. */
 export interface SandboxInit {
   type: "sandbox.init";
@@ -5335,6 +5394,12 @@ export interface SandboxRemoved {
   /** Human-readable status message. */
   message?: string;
 }
+
+/**
+ * State of an agent's sandboxes: `active` if its sessions have one, `off` if the gateway uses none, `unavailable` if the gateway's machine
+ * cannot start one, `exempt` if the agent's entry runs without one. Later versions may add others.
+ */
+export type SandboxState = string | "active" | "off" | "unavailable" | "exempt";
 
 /**
  * Starts runs by the clock of a time zone. When the clock goes forward, times that do not exist run when the gap ends. When it goes back, times

@@ -116,3 +116,14 @@ test("no file breaks the reader", () => {
   fc.assert(fc.property(fc.dictionary(fc.string(), entry), (file) => void problemsOf(file)));
   fc.assert(fc.property(fc.string(), (text) => void problemsOf(text)));
 });
+
+test.each([
+  [{ runtime: "acp", command: "a", sandbox: { host: ["none"] } }, "sandbox/host is not a known field. The nearest known one is hosts."],
+  [{ runtime: "acp", command: "a", sandbox: { memory: "4GB" } }, "sandbox/memory must be a size"],
+  [{ runtime: "acp", command: "a", sandbox: { hosts: "public" } }, "sandbox/hosts must be"],
+  [{ runtime: "acp", command: "a", sandbox: "on" }, "sandbox must be"],
+  [{ runtime: "podium", agent: "a", sandbox: false }, "sandbox must not be set"],
+  [{ runtime: "demo", script: "echo", sandbox: true }, "sandbox must not be set"],
+])("the sandbox of %j is rejected", (entry, problem) => {
+  expect(problemsOf({ mine: entry })).toEqual([expect.stringContaining(`"mine": ${problem}`)]);
+});

@@ -5,6 +5,7 @@ import { explain } from "../../generated/runtime/validation.ts";
 import { ConfigError } from "../core/config/environment.ts";
 import { parseSettingsFile, readSettingsFile } from "../core/config/settings-file.ts";
 import { isRecord } from "../core/util/is-record.ts";
+import { sandboxProblemsOf } from "./entry-sandbox.ts";
 import { mcpProblemsOf } from "./mcp/mcp-support.ts";
 import { unsupportedSettings } from "./model/providers/model-entry.ts";
 import { describeUnknownField, unknownFieldsOf } from "./unknown-fields.ts";
@@ -19,7 +20,7 @@ export async function readAgentsFile(path: string): Promise<Record<string, Agent
 }
 
 /**
- * Parses and validates an agents file. Unknown fields alone do not make it invalid.
+ * Parses and validates an agents file. Unknown fields alone do not make it invalid, except in `sandbox`.
  *
  * @param path file name used in error messages
  * @throws ConfigError listing all problems
@@ -46,8 +47,14 @@ function typeProblems(agentType: string): string[] {
 function entryProblems(agentType: string, entry: unknown): string[] {
   if (AgentsFile({ [agentType]: entry })) {
     const valid = entry as AgentConfig;
-    const problems = [...(valid.runtime === "ensemble" ? unsupportedSettings(valid) : []), ...mcpProblemsOf(valid)];
-    return problems.map((problem) => `"${agentType}": ${problem}`);
+    const problems = [
+      ...(valid.runtime === "ensemble" ? unsupportedSettings(valid) : []),
+      ...mcpProblemsOf(valid),
+      ...sandboxProblemsOf(valid),
+    ];
+    // A misspelt limit would leave the sandbox more open than the operator believes.
+    const misspelt = unknownFieldsOf(valid).filter(({ field }) => field.startsWith("sandbox/"));
+    return [...problems.map((problem) => `"${agentType}": ${problem}`), ...misspelt.map((field) => describeUnknownField(agentType, field))];
   }
   if (!isRecord(entry)) return [`"${agentType}" must be an object with a "runtime", one of ${runtimes().join(", ")}.`];
   const { runtime } = entry;
@@ -61,7 +68,10 @@ function entryProblems(agentType: string, entry: unknown): string[] {
   }
   // A required field may be missing because it is misspelt.
   const unknown = unknownFieldsOf(entry).map((field) => describeUnknownField(agentType, field));
-  return [...new Set(rules.map(({ field, message }) => `"${agentType}": ${field} ${message}.`)), ...unknown];
+  // The validator reports each variant of `sandbox`.
+  const variants = isRecord(entry["sandbox"]) ? [] : ["sandbox must be true, false or an object of settings"];
+  const problems = rules.flatMap(({ field, message }) => (field === "sandbox" ? variants : [`${field} ${message}`]));
+  return [...new Set(problems.map((problem) => `"${agentType}": ${problem}.`)), ...unknown];
 }
 
 /** Returns the names of all runtimes, from the error that the validator reports for an unknown one. */

@@ -1,5 +1,5 @@
 import type * as rest from "../../generated/gateway/operations.ts";
-import type { Agent, AgentCheck, AgentSettings } from "../../generated/gateway/types.ts";
+import type { Agent, AgentCheck, AgentSandbox, AgentSettings } from "../../generated/gateway/types.ts";
 import type { Membership } from "../core/request/membership.ts";
 import { listed, pageByKey } from "../core/request/paging.ts";
 import type { AgentCatalogue } from "./catalogue.ts";
@@ -15,6 +15,8 @@ export interface AgentsOperationsOptions {
   readonly check: (agentType: string, caller: Membership) => Promise<AgentCheck>;
   /** Returns the modes and options that an agent offers to a member. */
   readonly settings: (agentType: string, caller: Membership) => Promise<AgentSettings>;
+  /** Returns the state of the sandboxes, by agent type. */
+  readonly sandboxes: () => Promise<ReadonlyMap<string, AgentSandbox>>;
   /** Whether a tenant has stored a credential. */
   readonly hasCredential: (tenantId: string, name: string) => Promise<boolean>;
 }
@@ -28,7 +30,12 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
   }
 
   async list(request: rest.AgentsListInput, { membership: { tenantId } }: AgentsCall) {
-    const page = pageByKey(request, this.#options.catalogue.list(), ({ agentType }) => agentType);
+    const sandboxes = await this.#options.sandboxes();
+    const agents = this.#options.catalogue.list().map((agent): Agent => {
+      const sandbox = sandboxes.get(agent.agentType);
+      return sandbox === undefined ? agent : { ...agent, sandbox };
+    });
+    const page = pageByKey(request, agents, ({ agentType }) => agentType);
     return listed(page, (agent) => this.#withProblem(agent, tenantId));
   }
 

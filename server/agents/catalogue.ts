@@ -53,6 +53,11 @@ export class AgentCatalogue {
     this.#entries = new Map([...this.#entries, ...Object.entries(entries)]);
   }
 
+  /** All entries, by agent type. */
+  get entries(): ReadonlyMap<string, AgentConfig> {
+    return this.#entries;
+  }
+
   /** Returns the public description of all agents, sorted by type. */
   list(): Agent[] {
     const defaultType = this.defaultType();

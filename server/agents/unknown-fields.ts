@@ -38,9 +38,10 @@ export function unknownFieldsOf(entry: unknown): UnknownField[] {
 
 /** @param document the file that contains the schema */
 function unknownIn(value: unknown, schema: Schema, document: Schema, path: string): UnknownField[] {
-  const { $ref, items = {}, properties, unevaluatedProperties } = schema;
+  const { $ref, anyOf, items = {}, properties, unevaluatedProperties } = schema;
   if ($ref?.startsWith("#")) return unknownIn(value, document.$defs?.[$ref.slice("#/$defs/".length)] ?? {}, document, path);
   if ($ref !== undefined) return unknownIn(value, documentOf($ref), documentOf($ref), path);
+  if (anyOf?.filter(isReference).length === 1) return anyOf.flatMap((variant) => unknownIn(value, variant, document, path));
   if (Array.isArray(value)) return value.flatMap((item, index) => unknownIn(item, items, document, `${path}${index}/`));
   if (!isRecord(value) || properties === undefined) return [];
   return Object.entries(value).flatMap(([name, inner]) => {
@@ -48,6 +49,10 @@ function unknownIn(value: unknown, schema: Schema, document: Schema, path: strin
     if (known !== undefined) return unknownIn(inner, known, document, `${path}${name}/`);
     return [{ field: path + name, nearest: nearestOf(name, Object.keys(properties)) }];
   });
+}
+
+function isReference({ $ref }: Schema): boolean {
+  return $ref !== undefined;
 }
 
 function documentOf(file: string): Schema {

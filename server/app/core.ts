@@ -3,6 +3,7 @@ import { LIMITS } from "../../generated/gateway/limits.ts";
 import type { RoomsFile } from "../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
 import type { Podium } from "../agents/podium/podium.ts";
+import type { SandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Config } from "../core/config/environment.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
@@ -30,6 +31,8 @@ export interface CoreOptions {
   predefinedRooms?: RoomsFile;
   /** Null if no agents run on Podium. */
   podium?: Podium | null;
+  /** Result of the test of sandboxes, if that has begun. */
+  sandboxSupport?: Promise<SandboxSupport>;
   /** Null for a gateway that is alone. */
   cluster?: Cluster | null;
   verifier: TokenVerifier;

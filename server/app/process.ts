@@ -17,6 +17,7 @@ import { type Bootstrap, EXIT_CONFIG, EXIT_FAILURE, orExit } from "./bootstrap.t
 import { configuredAgents, configuredRooms } from "./configured-files.ts";
 import { joinCluster } from "./core.ts";
 import { recordProcess, recordRejectedRestart } from "./gateway-process.ts";
+import { checkSandboxSettings, checkSandboxSupport } from "./sandbox-setup.ts";
 
 /** Time before the end of `shutdownTime` at which the process exits even if the shutdown is not complete, in ms. */
 const SHUTDOWN_MARGIN_MS = 500;
@@ -35,11 +36,13 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
   const { unusedOtelVariables: variables } = config;
   if (variables.length > 0) log.warn({ variables }, "unsupported OpenTelemetry variables");
   const podium = await podiumOf(config);
-  const catalogue = new AgentCatalogue(await orExit(() => configuredAgents(config, log)), podium);
-  if (!config.devMode && catalogue.hasProcesses) {
-    log.warn("agents run as the gateway's system user, and can read its environment and data");
-  }
+  const agents = await orExit(() => configuredAgents(config, log));
+  const catalogue = new AgentCatalogue(agents, podium);
   const predefinedRooms = await orExit(() => configuredRooms(config));
+  await orExit(() => checkSandboxSettings(config, agents));
+  const sandboxSupport = orExit(() => checkSandboxSupport(config));
+  // The test runs beside the rest of the start, unless its failure ends the process.
+  if (config.sandbox.mode === "required") await sandboxSupport;
   const startupFailed = (error: unknown) => {
     log.fatal({ error }, "startup failed");
     process.exit(EXIT_FAILURE);
@@ -60,6 +63,7 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     catalogue,
     predefinedRooms,
     podium,
+    sandboxSupport,
     cluster,
     verifier,
     identity,

@@ -1,17 +1,71 @@
 import { statfs } from "node:fs/promises";
-import { recordInstallation } from "../agents/sandbox/policy/earlier-installation.ts";
+import type { AgentsFile } from "../../generated/gateway/types.ts";
+import type { AgentCatalogue } from "../agents/catalogue.ts";
+import { sandboxConfigProblems } from "../agents/sandbox/policy/config-problems.ts";
+import { startsContainers } from "../agents/sandbox/policy/container-entries.ts";
+import { isEarlierInstallation, recordInstallation } from "../agents/sandbox/policy/earlier-installation.ts";
+import { exceptionsOf } from "../agents/sandbox/policy/group-exceptions.ts";
 import { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
-import { testSandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
+import { type SandboxSupport, testSandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
+import { type Config, ConfigError } from "../core/config/environment.ts";
 import type { Core } from "./core.ts";
 import { hiddenPaths } from "./hidden-paths.ts";
 
-/** Builds the sandbox policy of a gateway whose data is open. */
-export async function openSandboxPolicy({ config, storage: { layout } }: Core): Promise<SandboxPolicy> {
-  const [support, hidden, { blocks, bsize }, hasEarlierData] = await Promise.all([
-    testSandboxSupport(config.sandbox),
-    hiddenPaths(config),
-    statfs(layout.files),
-    recordInstallation(layout),
+/** Checks the settings of sandboxes in the variables and the catalogue. @throws ConfigError */
+export async function checkSandboxSettings(config: Config, agents: AgentsFile): Promise<void> {
+  const problems = sandboxConfigProblems(config.sandbox, agents, await hiddenPaths(config));
+  if (problems.length > 0) throw new ConfigError(problems);
+}
+
+/** Tests whether the machine can start sandboxes. @throws ConfigError if it cannot, and they are required */
+export async function checkSandboxSupport({ sandbox }: Config): Promise<SandboxSupport> {
+  const support = await testSandboxSupport(sandbox);
+  if (support.failure === null || sandbox.mode !== "required") return support;
+  const { cause, remedy, detail } = support.failure;
+  throw new ConfigError([`SANDBOX: is required, but no sandbox can be started. ${cause} ${remedy}${detail && ` The error is: ${detail}`}`]);
+}
+
+/** Builds the sandbox policy from the configuration and the files that it names. */
+export async function sandboxPolicyOf(
+  config: Config,
+  catalogue: AgentCatalogue,
+  facts: { readonly support: SandboxSupport; readonly diskSize: number; readonly hasEarlierData: boolean },
+): Promise<SandboxPolicy> {
+  const containerAgents: string[] = [];
+  for (const [agentType, entry] of config.sandbox.mode === "auto" ? catalogue.entries : []) {
+    if (await startsContainers(entry, process.env["PATH"] ?? "")) containerAgents.push(agentType);
+  }
+  const hidden = await hiddenPaths(config);
+  return new SandboxPolicy({ ...facts, config: config.sandbox, devMode: config.devMode, catalogue, containerAgents, hidden });
+}
+
+/** Builds the sandbox policy of a gateway whose data is open, and reports it in the log and the metrics. */
+export async function openSandboxPolicy(core: Core): Promise<SandboxPolicy> {
+  const { config, catalogue, storage, sandboxSupport, log } = core;
+  const [support, { blocks, bsize }, hasEarlierData] = await Promise.all([
+    sandboxSupport ?? checkSandboxSupport(config),
+    statfs(storage.layout.files),
+    // A gateway also starts on a full disk.
+    recordInstallation(storage.layout).catch((error: unknown) => {
+      log.warn({ error }, "recording the sandbox defaults failed");
+      return isEarlierInstallation(storage.layout);
+    }),
   ]);
-  return new SandboxPolicy({ config: config.sandbox, support, hidden, diskSize: blocks * bsize, hasEarlierData });
+  const policy = await sandboxPolicyOf(config, catalogue, { support, diskSize: blocks * bsize, hasEarlierData });
+  report(policy, core);
+  return policy;
+}
+
+function report(policy: SandboxPolicy, { config, catalogue, log, metrics }: Core): void {
+  const { launcher, failure } = policy.support;
+  if (launcher !== null) log.info({ launcher: launcher.kind, mode: config.sandbox.mode }, "sessions run in sandboxes");
+  else if (failure !== null) log.warn({ ...failure, unenforced: policy.unenforcedSettings() }, "no sandbox is possible");
+  if (launcher === null && !config.devMode && catalogue.hasProcesses) {
+    log.warn("agents run as the gateway's system user, and can read its environment and data");
+  }
+  for (const { isExempt, ...exception } of exceptionsOf(policy)) {
+    log.warn(exception, isExempt ? "agents run without a sandbox" : "sandboxes have an exception");
+  }
+  metrics.addGauge("diminuendo_sandbox_active", "1 if this gateway starts sandboxes.", () => (launcher === null ? 0 : 1));
+  metrics.addGauge("diminuendo_sandbox_exceptions", "Exceptions from sandboxes that the log names.", () => exceptionsOf(policy).length);
 }

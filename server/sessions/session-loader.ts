@@ -1,6 +1,7 @@
 import { LIVE_SESSION_STATUS } from "../../generated/gateway/state-machines.ts";
 import type { PendingRequest } from "../../generated/gateway/types.ts";
 import type { EventLog } from "../../packages/event-log/event-log.ts";
+import type { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import { BY_GATEWAY } from "../core/storage/journal-entry.ts";
 import { StagedRestore } from "../files/workspace/staged-restore.ts";
 import type { Query } from "./history/history.ts";
@@ -14,6 +15,8 @@ import type { SessionRuntime } from "./session-runtime.ts";
 import { incompleteForks, readSession, type StoredSession } from "./session-store.ts";
 
 export interface SessionLoaderOptions extends Pick<SessionBuilderOptions, "storage" | "hosts" | "logger"> {
+  /** Returns the rules of an agent's sandbox. Omitted if there are no sandboxes. */
+  isolationOf?: SandboxPolicy["isolationOf"];
   log: EventLog;
   /** Releases credits reserved for turns that are no longer open. `openTurns` yields null if the open turns of a session cannot be read. */
   releaseCredits: (tenantId: string, openTurns: (sessionId: string) => Promise<ReadonlySet<string> | null>, only?: string) => Promise<void>;
@@ -64,7 +67,7 @@ export class SessionLoader {
       if (hosts.has(sessionId)) await owners?.endInherited(sessionId);
       hosts.discard(sessionId);
     }
-    const former = hosts.take(sessionId);
+    const former = hosts.take(sessionId, this.#options.isolationOf?.(record.agentType));
     // In a cluster, an agent on another machine may have received the prompt.
     if (former !== null || (owners === undefined && canContinue && status === "activating")) {
       const turn = open === null ? null : { ...(await readRunningTurn(query)), ...open, requests: open.requests as PendingRequest[] };

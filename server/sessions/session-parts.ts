@@ -94,6 +94,7 @@ export function createSessionParts(
     catalogue,
     provisions,
     hosts,
+    isolationOf: (agentType) => sandboxPolicy.isolationOf(agentType),
     owners: cluster?.sessions,
     releaseCredits: (...orphans) => credits.releaseOrphans(...orphans),
     creditsFor: (record, tenantId) => credits.forSession(tenantId, record.id, catalogue.pricing(record.agentType)),

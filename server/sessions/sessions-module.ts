@@ -1,4 +1,5 @@
 import { AgentsOperations } from "../agents/agents-operations.ts";
+import { clusterStates } from "../agents/sandbox/policy/cluster-states.ts";
 import type { Module, ModuleContext } from "../core/modules/module.ts";
 import type { Member } from "../core/request/membership.ts";
 import { FilesService } from "../files/workspace/files-service.ts";
@@ -118,6 +119,7 @@ export function sessionsModule(
         catalogue,
         check: (agentType, caller) => offered.check(agentType, caller),
         settings: (agentType, caller) => offered.read(agentType, caller),
+        sandboxes: clusterStates(gateways, parts.sandboxPolicy),
         // Without the configuration store, nothing is known to be missing.
         hasCredential: async (tenantId, name) => (await credentials.read(tenantId, name).catch(() => undefined)) !== null,
       }),

@@ -96,6 +96,9 @@ model HostedAgent {
   /** True if the agent has to be started again before the next turn, because its MCP servers have changed. */
   isOutdated?: boolean;
 
+  /** Digest of the rules of the agent's sandbox; absent without one. A gateway with other rules starts the agent again before the next turn. */
+  isolation?: string;
+
   /** Number of times that users have steered the turn. */
   steered: safeint;
 

@@ -119,6 +119,7 @@ model OutlivingAgentEntry<Runtime extends string> {
 /** A deterministic agent that is built into the gateway and needs no network. */
 model DemoAgent {
   ...AgentEntry<"demo">;
+  ...SandboxField;
 
   /** Script to play: `echo` repeats the prompt; `coding-agent` plays a complete turn in the workspace. */
   script: "echo" | "coding-agent";
@@ -127,6 +128,7 @@ model DemoAgent {
 /** An agent program that speaks the Agent Client Protocol on standard input and output. */
 model AcpAgent {
   ...OutlivingAgentEntry<"acp">;
+  ...SandboxField;
 
   /** Program to run: a path, or a name to look up in `PATH`. */
   @minLength(1)
@@ -215,6 +217,7 @@ model ModelChoice {
 /** An agent that the gateway runs itself, with a language model behind an HTTP endpoint. */
 model EnsembleAgent {
   ...OutlivingAgentEntry<"ensemble">;
+  ...SandboxField;
 
   /**
    * Provider or protocol of the endpoint. `openai` is chat completions, which most servers offer; OpenAI's own address receives requests
@@ -360,6 +363,9 @@ model Agent {
 
   /** Price of the agent's turns. Absent if they are free. */
   pricing?: AgentPricing;
+
+  /** Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine. */
+  sandbox?: AgentSandbox;
 
   /** Requirement that the agent lacks, for example a key. Absent if nothing is known to be missing. */
   problem?: string;

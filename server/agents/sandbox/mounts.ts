@@ -13,7 +13,7 @@ export type { MountStep };
 /** Folders that many programs or users share. */
 const SHARED_FOLDER = /^\/(tmp|var(\/(tmp|lib|log|cache))?|etc|run|home(\/[^/]+)?|root|srv|mnt|media)$/;
 /** The root, and the paths of the kernel. A sandbox has its own. */
-const KERNEL_PATH = /^\/((proc|sys|dev(?!\/shm\/))(\/|$)|$)/;
+export const KERNEL_PATH = /^\/((proc|sys|dev(?!\/shm\/))(\/|$)|$)/;
 
 export interface MountOptions {
   readonly isolation: Pick<Isolation, "read" | "hidden" | "sharesNetwork">;

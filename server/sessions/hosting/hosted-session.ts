@@ -18,6 +18,7 @@ import { OpenCalls, outcomeOf } from "./calls.ts";
 import { remoteHost } from "./client-calls.ts";
 import { HeldInputs } from "./held-inputs.ts";
 import { type Call, END_AGENT, type FromHost, type SentEnvironment, type StartOrder, type ToHost } from "./host-protocol.ts";
+import { isolationDigest } from "./isolation-digest.ts";
 
 /** Interval of checks whether an agent that was killed has ended, in ms. */
 const END_MS = 10;
@@ -57,6 +58,7 @@ export class HostedSession {
   #turnId: string | null = null;
   #isStopping = false;
   #isOutdated = false;
+  #isolation: string | undefined;
   #steered = 0;
   /** Whether the agent has reported usage since the gateway was asked for credits. */
   #hasUsed = false;
@@ -108,6 +110,7 @@ export class HostedSession {
       isRunning: this.isRunning,
       isStopping: this.#isStopping,
       ...(this.#isOutdated ? { isOutdated: true } : {}),
+      ...(this.#isolation === undefined ? {} : { isolation: this.#isolation }),
       steered: this.#steered,
       asking: [...this.#asking],
     };
@@ -299,6 +302,7 @@ export class HostedSession {
   async #prepare(signal: AbortSignal): Promise<AgentEnvironment> {
     const { sessionId, layout } = this.#options;
     const { workspace, provisions, chosenSettings } = (await this.#call("prepareWorkspace", [], signal)) as SentEnvironment;
+    this.#isolation = isolationDigest(provisions.isolation);
     const ask =
       (method: keyof Conversation) =>
       (...args: unknown[]) =>

@@ -13,6 +13,7 @@ import { text as general } from "../texts/en.ts";
 import { containsWords } from "../texts/search.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { useAgents } from "../ui/use-lists.ts";
+import { SandboxNotes } from "./sandbox-notes.tsx";
 import { SignInDialog } from "./sign-in-dialog.tsx";
 
 /** The agent catalogue: what each agent is, what it lacks, and a button that tests it. */
@@ -69,6 +70,7 @@ function AgentRow({ agent, maySignIn }: { agent: Agent; maySignIn: boolean }): J
             {text.otherModel(other.title)} · {priceOf(pricing, other.pricing)}
           </p>
         ))}
+        <SandboxNotes agent={agent} />
         {test === null && problem !== undefined && <p class="bad">{problem}</p>}
         <div role="status">
           {test === "running" && <p class="soft">{text.testing}</p>}
@@ -99,8 +101,9 @@ function AgentRow({ agent, maySignIn }: { agent: Agent; maySignIn: boolean }): J
   );
 }
 
-function factsOf({ kind, models: [first] = [], pricing }: Agent): string[] {
-  return [text.kinds[kind] ?? kind, ...(first === undefined ? [] : [first.title]), priceOf(pricing, first?.pricing)];
+function factsOf({ kind, models: [first] = [], pricing, sandbox }: Agent): string[] {
+  const isolation = sandbox?.state === "active" ? [text.inSandbox] : [];
+  return [text.kinds[kind] ?? kind, ...(first === undefined ? [] : [first.title]), priceOf(pricing, first?.pricing), ...isolation];
 }
 
 /** @param tokens price of one of the agent's models */

@@ -20,6 +20,7 @@ import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
 import { McpChoice } from "./mcp-choice.tsx";
+import { SandboxNotice } from "./sandbox-notice.tsx";
 import { startTask } from "./start-task.ts";
 import { TaskSettings, TaskSettingsButton, taskSettings } from "./task-settings.tsx";
 
@@ -136,6 +137,7 @@ function NewTask(): JSX.Element {
         <McpChoice agent={chosen} onClick={() => setChoosingMcp(true)} />
       </Composer>
       {chosen !== undefined && <TaskSettings agent={chosen} />}
+      {chosen?.sandbox?.cause !== undefined && <SandboxNotice agent={chosen} />}
       {isChoosingMcp && chosen !== undefined && (
         <Later
           load={loadMcp}

@@ -18,6 +18,7 @@ export const agentsText = {
   sendCode: "Send code",
   signedIn: "Signed in.",
   cancelled: "The sign-in was cancelled.",
+  inSandbox: "in a sandbox",
   free: "free",
   priced: "charged by use",
   perTurn: (credits: string) => `${credits} credits a turn`,

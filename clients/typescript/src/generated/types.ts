@@ -106,6 +106,8 @@ export interface Agent {
   models?: AgentModel[];
   /** Price of the agent's turns. Absent if they are free. */
   pricing?: AgentPricing;
+  /** Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine. */
+  sandbox?: AgentSandbox;
   /** Requirement that the agent lacks, for example a key. Absent if nothing is known to be missing. */
   problem?: string;
 }
@@ -249,6 +251,17 @@ export interface AgentRetrying {
   retryAt: UnixMillis;
   /** Explanation given by the endpoint. Absent if it gave none. */
   message?: ErrorMessage;
+}
+
+/** Isolation of an agent's sessions. In a cluster, it is that of the gateway with the least isolation. */
+export interface AgentSandbox {
+  state: SandboxState;
+  /** Reason why sessions have no sandbox. Absent if they have one, and if sandboxes are off in development mode. */
+  cause?: string;
+  /** Steps by which the operator gives sessions a sandbox. Present together with `cause`. */
+  remedy?: string;
+  /** Exceptions of the sandboxes. Empty unless `state` is `active`. */
+  exceptions: SandboxException[];
 }
 
 /** Modes, options and commands of a session's agent, as it last reported them. */
@@ -4447,6 +4460,21 @@ export interface RunningTurn {
   startedAt: UnixMillis;
 }
 
+/** A part of the gateway's machine that sandboxes share. */
+export interface SandboxException {
+  kind: SandboxExceptionKind;
+  /** Description of the exception and its reason. */
+  cause: string;
+  /** Steps by which the operator ends the exception. */
+  remedy: string;
+}
+
+/**
+ * Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder. Later
+ * versions may add others.
+ */
+export type SandboxExceptionKind = string | "network" | "home_files";
+
 /** The sandbox is ready. */
 export interface SandboxInit {
   type: "sandbox.init";
@@ -4525,6 +4553,12 @@ export interface SandboxRemoved {
   /** Human-readable status message. */
   message?: string;
 }
+
+/**
+ * State of an agent's sandboxes: `active` if its sessions have one, `off` if the gateway uses none, `unavailable` if the gateway's machine
+ * cannot start one, `exempt` if the agent's entry runs without one. Later versions may add others.
+ */
+export type SandboxState = string | "active" | "off" | "unavailable" | "exempt";
 
 /**
  * Starts runs by the clock of a time zone. When the clock goes forward, times that do not exist run when the gap ends. When it goes back, times

@@ -1,7 +1,11 @@
+import type { AgentConfig, AgentSandbox, SandboxException } from "../../../../generated/gateway/types.ts";
 import type { SandboxConfig } from "../../../core/config/sandbox.ts";
 import { bytesOf } from "../../../core/config/sizes.ts";
 import { sharesNetwork } from "../../../core/security/host-rules.ts";
+import { sandboxOf, startsPrograms } from "../../entry-sandbox.ts";
 import type { Isolation } from "../../process/isolation.ts";
+import { EXCEPTIONS, EXEMPTIONS, OFF } from "./exceptions.ts";
+import type { Explanation } from "./failure-causes.ts";
 import type { SandboxSupport } from "./sandbox-support.ts";
 
 /** Default of `SANDBOX_DISK_RESERVE`: a number of bytes, and the largest share of the file system. */
@@ -9,7 +13,12 @@ const DISK_RESERVE = { bytes: 1024 ** 3, share: 0.1 };
 
 export interface SandboxPolicyOptions {
   readonly config: SandboxConfig;
+  readonly devMode: boolean;
   readonly support: SandboxSupport;
+  /** The agent catalogue, which may grow. */
+  readonly catalogue: { readonly entries: ReadonlyMap<string, AgentConfig> };
+  /** Types of the agents that start `docker` or `podman`. */
+  readonly containerAgents: readonly string[];
   /** See `Isolation.hidden`. */
   readonly hidden: readonly string[];
   /** Size in bytes of the file system that has the workspaces. */
@@ -22,29 +31,76 @@ export interface SandboxPolicyOptions {
 export class SandboxPolicy {
   /** Whether the installation keeps what it had before sandboxes: the machine's network, `.npmrc` and sign-ins. Never with `required`. */
   readonly isEarlierInstallation: boolean;
+  readonly support: SandboxSupport;
   readonly #options: SandboxPolicyOptions;
 
   constructor(options: SandboxPolicyOptions) {
     this.#options = options;
+    this.support = options.support;
     this.isEarlierInstallation = options.hasEarlierData && options.config.mode !== "required";
   }
 
   /** Returns the rules of an agent's sandbox; undefined if its programs run without one. */
-  isolationOf(_agentType: string): Isolation | undefined {
-    const { config, support, hidden, diskSize } = this.#options;
-    if (support.launcher === null) return undefined;
-    const { hosts = [this.isEarlierInstallation ? "host" : "public"], read = [], processes, memory, diskReserve = "" } = config.settings;
+  isolationOf(agentType: string): Isolation | undefined {
+    const { launcher } = this.support;
+    if (launcher === null || this.#exemptionOf(agentType) !== null) return undefined;
+    const { hidden, diskSize } = this.#options;
+    const { hosts = [this.isEarlierInstallation ? "host" : "public"], read = [], ...limits } = this.#settingsOf(agentType);
     return {
-      launcher: support.launcher,
+      launcher,
       read,
       hidden,
       sharesNetwork: sharesNetwork(hosts),
       hosts,
       limits: {
-        processes,
-        memory: bytesOf(memory) ?? 0,
-        diskReserve: bytesOf(diskReserve) ?? Math.min(DISK_RESERVE.bytes, Math.floor(diskSize * DISK_RESERVE.share)),
+        processes: limits.processes,
+        memory: bytesOf(limits.memory) ?? 0,
+        diskReserve: bytesOf(limits.diskReserve ?? "") ?? Math.min(DISK_RESERVE.bytes, Math.floor(diskSize * DISK_RESERVE.share)),
       },
     };
+  }
+
+  /** Returns the state of each agent that starts programs on this machine, by agent type. */
+  states(): [agentType: string, state: AgentSandbox][] {
+    const agents = [...this.#options.catalogue.entries].filter(([, entry]) => startsPrograms(entry));
+    return agents.map(([agentType]) => [agentType, this.#stateOf(agentType)]);
+  }
+
+  /** Returns the names of the settings that have no effect because the machine cannot start a sandbox. */
+  unenforcedSettings(): string[] {
+    const { config, catalogue } = this.#options;
+    if (this.support.failure === null) return [];
+    const entries = [...catalogue.entries].filter(([, entry]) => sandboxOf(entry));
+    return [...config.changed, ...entries.map(([agentType]) => `"sandbox" of ${agentType}`)];
+  }
+
+  #stateOf(agentType: string): AgentSandbox {
+    const { config, devMode } = this.#options;
+    const { failure } = this.support;
+    if (config.mode === "off") return { state: "off", ...(devMode ? {} : OFF), exceptions: [] };
+    if (failure !== null) return { state: "unavailable", cause: failure.cause, remedy: failure.remedy, exceptions: [] };
+    const exemption = this.#exemptionOf(agentType);
+    if (exemption !== null) return { state: "exempt", ...exemption, exceptions: [] };
+    return { state: "active", exceptions: this.#exceptionsOf(agentType) };
+  }
+
+  #exceptionsOf(agentType: string): SandboxException[] {
+    const { hosts } = this.#settingsOf(agentType);
+    const exceptions: SandboxException[] = hosts !== undefined && sharesNetwork(hosts) ? [EXCEPTIONS.chosenNetwork] : [];
+    if (!this.isEarlierInstallation) return exceptions;
+    return [...(hosts === undefined ? [EXCEPTIONS.earlierNetwork] : exceptions), EXCEPTIONS.homeFiles];
+  }
+
+  #exemptionOf(agentType: string): Explanation | null {
+    const { config, catalogue, containerAgents } = this.#options;
+    if (config.mode === "required") return null;
+    const own = sandboxOf(catalogue.entries.get(agentType));
+    if (own === false) return EXEMPTIONS.entry;
+    return own === undefined && containerAgents.includes(agentType) ? EXEMPTIONS.containers : null;
+  }
+
+  #settingsOf(agentType: string): SandboxConfig["settings"] {
+    const { config, catalogue } = this.#options;
+    return { ...config.settings, ...(sandboxOf(catalogue.entries.get(agentType)) || {}) };
   }
 }

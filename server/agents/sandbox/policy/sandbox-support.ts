@@ -1,13 +1,84 @@
+import { existsSync } from "node:fs";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { withTimeout } from "../../../../packages/async/timeout.ts";
 import type { SandboxConfig } from "../../../core/config/sandbox.ts";
+import { sharesNetwork } from "../../../core/security/host-rules.ts";
 import { findProgram } from "../../agent-problems.ts";
-import type { Launcher } from "../../process/isolation.ts";
+import type { Isolation, Launcher } from "../../process/isolation.ts";
+import { minimalEnvironment } from "../../process/process-environment.ts";
+import { NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
+import { createSandbox } from "../create-sandbox.ts";
+import { SandboxOpenError } from "../sandbox-run.ts";
+import { type Explanation, explainBubblewrap, FAILURES } from "./failure-causes.ts";
 
-/** Result of the test at startup. */
-export type SandboxSupport = { readonly launcher: Launcher } | { readonly launcher: null; readonly detail: string };
+/** Time limit of the test, in ms. A container engine may have to start its daemon first. */
+const TEST_MS = { bubblewrap: 15_000, command: 60_000 };
+/** The test has its own limits, so that neither a low limit nor a full disk switches sandboxes off. */
+const TEST_LIMITS = { processes: 1024, memory: 1024 ** 3, diskReserve: 0 };
+const MAX_DETAIL_LENGTH = 1000;
 
-export async function testSandboxSupport({ mode, command }: SandboxConfig): Promise<SandboxSupport> {
-  if (mode === "off") return { launcher: null, detail: "" };
-  if (command !== null) return { launcher: { kind: "command", words: command } };
-  const program = await findProgram("bwrap", process.env["PATH"] ?? "");
-  return program === null ? { launcher: null, detail: "no bwrap" } : { launcher: { kind: "bubblewrap", program } };
+export interface SandboxFailure extends Explanation {
+  /** The launcher's own message, for the operator only. Empty if there is none. */
+  readonly detail: string;
+}
+
+/** Result of the test at startup. Both fields are null with `SANDBOX=off`. */
+export type SandboxSupport =
+  | { readonly launcher: Launcher; readonly failure: null }
+  | { readonly launcher: null; readonly failure: SandboxFailure | null };
+
+/** The machine that is tested. */
+export interface Machine {
+  readonly platform: string;
+  readonly env: Readonly<NodeJS.ProcessEnv>;
+}
+
+/** Finds out whether the machine can start sandboxes, by running a program in one. Never rejects. */
+export async function testSandboxSupport(config: SandboxConfig, { platform, env }: Machine = process): Promise<SandboxSupport> {
+  if (config.mode === "off") return { launcher: null, failure: null };
+  let launcher: Launcher;
+  if (config.command === null) {
+    if (platform !== "linux") return failed(FAILURES.platform);
+    const program = await findProgram("bwrap", env["PATH"] ?? "");
+    if (program === null) return failed(FAILURES.missing);
+    launcher = { kind: "bubblewrap", program };
+  } else launcher = { kind: "command", words: config.command };
+  const hosts = sharesNetwork(config.settings.hosts ?? []) ? ["host"] : ["none"];
+  try {
+    await runProgram({ launcher, read: [], hidden: [], hosts, sharesNetwork: sharesNetwork(hosts), limits: TEST_LIMITS });
+    return { launcher, failure: null };
+  } catch (error) {
+    const detail = error instanceof SandboxOpenError ? error.detail : (error as Error).message;
+    return failed(launcher.kind === "command" ? FAILURES.command : explainBubblewrap(detail, await hasSeccomp()), detail);
+  }
+}
+
+function failed(explanation: Explanation, detail = ""): SandboxSupport {
+  return { launcher: null, failure: { ...explanation, detail: detail.replace(/\s+/g, " ").slice(-MAX_DETAIL_LENGTH) } };
+}
+
+async function runProgram(isolation: Isolation): Promise<void> {
+  const workspace = await mkdtemp(join(tmpdir(), "diminuendo-test-"));
+  const ignore = () => undefined;
+  const sandbox = createSandbox({ entry: undefined, provisions: { ...NO_PROVISIONS, isolation }, workspace, report: ignore, warn: ignore });
+  try {
+    const command = { command: ": > written", args: [], shell: true, cwd: workspace, env: minimalEnvironment(process.env) };
+    const ended = sandbox.start(command).then((program) => {
+      program.stdout.resume();
+      program.stderr.resume();
+      return program.ended;
+    });
+    const ms = TEST_MS[isolation.launcher.kind];
+    await withTimeout(ended, ms, () => new Error(`The sandbox has not run a program within ${ms / 1000} s.`));
+    if (!existsSync(join(workspace, "written"))) throw new Error("A program in the sandbox cannot write to its workspace.");
+  } finally {
+    await sandbox.close();
+    await rm(workspace, { recursive: true, force: true });
+  }
+}
+
+async function hasSeccomp(): Promise<boolean> {
+  return /^Seccomp:\s*2$/m.test(await readFile("/proc/self/status", "utf8").catch(() => ""));
 }

@@ -4,6 +4,7 @@ import { checkAgents } from "./check-agents.ts";
 import { checkDisk } from "./check-disk.ts";
 import { checkPort } from "./check-port.ts";
 import { checkRooms } from "./check-rooms.ts";
+import { checkSandbox } from "./check-sandbox.ts";
 import { checkIssuers, checkStore } from "./check-services.ts";
 import type { Finding } from "./finding.ts";
 
@@ -32,6 +33,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     checkPort(config),
     checkIssuers(config),
     checkAgents(config.agentsFile, env),
+    checkSandbox(config),
     checkRooms(config.roomsFile),
     // Without CONCORDANCE_URL, a cluster keeps its configuration in its database.
     cluster !== null && config.concordance === null ? [] : checkStore(config),

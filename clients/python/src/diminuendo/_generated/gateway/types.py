@@ -642,6 +642,49 @@ class AgentPricing(TypedDict):
     """Credits for a turn about whose usage the agent reports nothing. Defaults to `reserve`."""
 
 
+SandboxState: TypeAlias = Union[
+    str,
+    Literal["active"],
+    Literal["off"],
+    Literal["unavailable"],
+    Literal["exempt"],
+]
+"""State of an agent's sandboxes: `active` if its sessions have one, `off` if the gateway uses none, `unavailable` if the gateway's machine
+cannot start one, `exempt` if the agent's entry runs without one. Later versions may add others.
+"""
+
+SandboxExceptionKind: TypeAlias = Union[
+    str,
+    Literal["network"],
+    Literal["home_files"],
+]
+"""Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder. Later
+versions may add others.
+"""
+
+
+class SandboxException(TypedDict):
+    """A part of the gateway's machine that sandboxes share."""
+
+    kind: SandboxExceptionKind
+    cause: str
+    """Description of the exception and its reason."""
+    remedy: str
+    """Steps by which the operator ends the exception."""
+
+
+class AgentSandbox(TypedDict):
+    """Isolation of an agent's sessions. In a cluster, it is that of the gateway with the least isolation."""
+
+    state: SandboxState
+    cause: NotRequired[str]
+    """Reason why sessions have no sandbox. Absent if they have one, and if sandboxes are off in development mode."""
+    remedy: NotRequired[str]
+    """Steps by which the operator gives sessions a sandbox. Present together with `cause`."""
+    exceptions: list[SandboxException]
+    """Exceptions of the sandboxes. Empty unless `state` is `active`."""
+
+
 class Agent(TypedDict):
     """An agent that sessions can be created with."""
 
@@ -662,6 +705,8 @@ class Agent(TypedDict):
     """Language models that a session can use, `model` first. Absent if the agent chooses its model by itself."""
     pricing: NotRequired[AgentPricing]
     """Price of the agent's turns. Absent if they are free."""
+    sandbox: NotRequired[AgentSandbox]
+    """Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine."""
     problem: NotRequired[str]
     """Requirement that the agent lacks, for example a key. Absent if nothing is known to be missing."""
 

@@ -1,0 +1,38 @@
+import type { SandboxException } from "../../../../generated/gateway/types.ts";
+import type { Explanation } from "./failure-causes.ts";
+
+export const OFF: Explanation = {
+  cause: "The gateway runs with SANDBOX=off.",
+  remedy: "Set SANDBOX to auto or required.",
+};
+
+/** Reasons why an entry runs without a sandbox although one is possible. */
+export const EXEMPTIONS = {
+  entry: {
+    cause: 'The entry in AGENTS_FILE has "sandbox": false.',
+    remedy: "Remove that field.",
+  },
+  containers: {
+    cause: "The entry in AGENTS_FILE starts docker or podman, which cannot run in a sandbox.",
+    remedy: 'Start the program directly, and use SANDBOX_COMMAND for containers. "sandbox": true in the entry enforces a sandbox.',
+  },
+} as const satisfies Record<string, Explanation>;
+
+/** Parts of the machine that a sandbox shares. */
+export const EXCEPTIONS = {
+  earlierNetwork: {
+    kind: "network",
+    cause: "Sessions use the machine's network, because a version without sandboxes has created this installation.",
+    remedy: "Set SANDBOX_HOSTS to public, or to the hosts that agents need.",
+  },
+  chosenNetwork: {
+    kind: "network",
+    cause: "Sessions use the machine's network, because their permitted hosts are set to host.",
+    remedy: "In SANDBOX_HOSTS or the entry's sandbox.hosts, replace host by public, or by the hosts that agents need.",
+  },
+  homeFiles: {
+    kind: "home_files",
+    cause: "Sessions share the gateway's .npmrc and agent sign-ins, because a version without sandboxes has created this installation.",
+    remedy: "Give tenants or people their own keys or sign-ins, and set SANDBOX=required.",
+  },
+} as const satisfies Record<string, SandboxException>;

@@ -1,0 +1,73 @@
+/** A reason for less isolation, and the steps that end it. Members see both, so they contain no path of the installation. */
+export interface Explanation {
+  readonly cause: string;
+  readonly remedy: string;
+}
+
+const IN_CONTAINER = "In a container, use the security options of deploy/compose or deploy/kubernetes-sandbox.";
+
+/** Reasons why a machine cannot start a sandbox. */
+export const FAILURES = {
+  platform: {
+    cause: "Bubblewrap runs only on Linux.",
+    remedy: "Run the gateway on Linux, for example in a container, a virtual machine or WSL 2, or set SANDBOX_COMMAND.",
+  },
+  missing: {
+    cause: "Bubblewrap is not installed: there is no bwrap on the gateway's PATH.",
+    remedy: "Install the package bubblewrap, and restart the gateway.",
+  },
+  old: {
+    cause: "The installed bubblewrap is too old.",
+    remedy: "Install bubblewrap 0.7 or newer, and restart the gateway.",
+  },
+  setuid: {
+    cause: "Bubblewrap is installed with the setuid bit or with capabilities.",
+    remedy: "Install it without them, permit user namespaces, and restart the gateway.",
+  },
+  appArmor: {
+    cause: "AppArmor denies bubblewrap the use of its namespaces, as on Ubuntu 24.04.",
+    remedy: `Load the profile deploy/apparmor-bwrap, and restart the gateway. ${IN_CONTAINER}`,
+  },
+  proc: {
+    cause: "Parts of /proc are masked or read-only, so a sandbox cannot mount its own.",
+    remedy: `${IN_CONTAINER} With systemd, remove ProtectKernelTunables, ProtectKernelLogs and ProtectHostname from the unit.`,
+  },
+  seccomp: {
+    cause: "A seccomp filter denies the system calls that create a sandbox.",
+    remedy: `${IN_CONTAINER} With systemd, remove RestrictNamespaces and SystemCallFilter from the unit, and permit AF_NETLINK.`,
+  },
+  namespaces: {
+    cause: "The kernel does not permit user namespaces, or their limit is reached.",
+    remedy: "Raise the sysctl user.max_user_namespaces, set kernel.unprivileged_userns_clone to 1 if it exists, and restart the gateway.",
+  },
+  bubblewrap: {
+    cause: "Bubblewrap has failed to start a sandbox.",
+    remedy: "Correct the error that diminuendo doctor and the log show, and restart the gateway.",
+  },
+  command: {
+    cause: "SANDBOX_COMMAND has failed to start a sandbox.",
+    remedy: "Correct the error that diminuendo doctor and the log show, and restart the gateway.",
+  },
+} as const satisfies Record<string, Explanation>;
+
+/** Messages of bubblewrap. The first match counts. */
+const MESSAGES: readonly (readonly [RegExp, keyof typeof FAILURES])[] = [
+  [/Unknown option --/, "old"],
+  [/setuid/, "setuid"],
+  [/setting up [ug]id map: Permission denied|Failed RTM_NEW(ADDR|LINK)|Failed to make \/ slave: Permission denied/, "appArmor"],
+  [/Can't mount proc|setting up [ug]id map: Read-only file system/, "proc"],
+  [/pivot_root.*Operation not permitted|NETLINK_ROUTE socket: Address family/, "seccomp"],
+  [/ENOSPC|namespace failed: No space left|kernel does not support user namespaces/, "namespaces"],
+];
+/** Both a seccomp filter and a sysctl lead to this message, whose wording depends on the version. */
+const NOT_PERMITTED = /No permissions to creat\w+ (a )?new namespace|new namespace failed: Operation not permitted/;
+
+/**
+ * Explains the output of a bubblewrap that has failed. Pure.
+ *
+ * @param hasSeccomp whether a seccomp filter applies to this process
+ */
+export function explainBubblewrap(output: string, hasSeccomp: boolean): Explanation {
+  if (NOT_PERMITTED.test(output)) return hasSeccomp ? FAILURES.seccomp : FAILURES.namespaces;
+  return FAILURES[MESSAGES.find(([message]) => message.test(output))?.[1] ?? "bubblewrap"];
+}

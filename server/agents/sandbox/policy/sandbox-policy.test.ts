@@ -1,0 +1,108 @@
+import { expect, test } from "vitest";
+import type { AcpAgent, AgentSandbox } from "../../../../generated/gateway/types.ts";
+import { readConfig } from "../../../core/config/environment.ts";
+import type { Env } from "../../../core/config/variables.ts";
+import { Unreachable } from "../../../core/util/gateways.ts";
+import { AgentCatalogue } from "../../catalogue.ts";
+import { clusterStates } from "./cluster-states.ts";
+import { EXCEPTIONS, EXEMPTIONS, OFF } from "./exceptions.ts";
+import { FAILURES } from "./failure-causes.ts";
+import { exceptionsOf } from "./group-exceptions.ts";
+import { SandboxPolicy, type SandboxPolicyOptions } from "./sandbox-policy.ts";
+
+const GIB = 1024 ** 3;
+const launcher = { kind: "bubblewrap", program: "/usr/bin/bwrap" } as const;
+const UNAVAILABLE = { launcher: null, failure: { ...FAILURES.appArmor, detail: "/srv/secret" } };
+
+function policyOf(env: Env, sandbox?: AcpAgent["sandbox"], options: Partial<SandboxPolicyOptions> = {}): SandboxPolicy {
+  const entry: AcpAgent = { runtime: "acp", command: "coder", ...(sandbox === undefined ? {} : { sandbox }) };
+  return new SandboxPolicy({
+    config: readConfig({ SANDBOX: "auto", ...env }).sandbox,
+    devMode: false,
+    support: { launcher, failure: null },
+    catalogue: new AgentCatalogue({ coder: entry, remote: { runtime: "podium", agent: "coder" } }),
+    containerAgents: [],
+    hidden: ["/data"],
+    diskSize: 100 * GIB,
+    hasEarlierData: false,
+    ...options,
+  });
+}
+
+const stateOf = (policy: SandboxPolicy) => new Map(policy.states()).get("coder");
+
+test("by default, every agent that starts programs has a full sandbox", () => {
+  const policy = policyOf({});
+  const limits = { processes: 1024, memory: 4 * GIB, diskReserve: GIB };
+  expect(policy.isolationOf("coder")).toEqual({ launcher, read: [], hidden: ["/data"], sharesNetwork: false, hosts: ["public"], limits });
+  expect(policy.isolationOf("removed")).toEqual(policy.isolationOf("coder"));
+  const active = { state: "active", exceptions: [] };
+  expect(Object.fromEntries(policy.states())).toEqual({ "coding-agent": active, coder: active });
+});
+
+test("only the default reserve is limited to a tenth of the disk", () => {
+  const reserve = (env: Env) => policyOf(env, undefined, { diskSize: 5 * GIB }).isolationOf("coder")?.limits.diskReserve;
+  expect([reserve({}), reserve({ SANDBOX_DISK_RESERVE: "2GiB" }), reserve({ SANDBOX_DISK_RESERVE: "0" })]).toEqual([GIB / 2, 2 * GIB, 0]);
+});
+
+test("the settings of an entry replace the variables for that agent", () => {
+  const policy = policyOf({ SANDBOX_HOSTS: "a.example", SANDBOX_READ: "/a", SANDBOX_PROCESSES: "99" }, { hosts: ["none"], memory: "1GiB" });
+  expect(policy.isolationOf("coder")).toMatchObject({ hosts: ["none"], read: ["/a"], limits: { processes: 99, memory: GIB } });
+  expect(policy.isolationOf("coding-agent")).toMatchObject({ hosts: ["a.example"], limits: { memory: 4 * GIB } });
+});
+
+test.each([
+  [{}, undefined, true, [EXCEPTIONS.earlierNetwork, EXCEPTIONS.homeFiles]],
+  [{ SANDBOX_HOSTS: "public" }, undefined, false, [EXCEPTIONS.homeFiles]],
+  [{}, { hosts: ["public"] }, false, [EXCEPTIONS.homeFiles]],
+  [{ SANDBOX: "required" }, undefined, false, []],
+  [{ SANDBOX: "required", SANDBOX_HOSTS: "host" }, undefined, true, [EXCEPTIONS.chosenNetwork]],
+])("an earlier installation with %j and the entry %j reports its exceptions", (env, sandbox, sharesNetwork, exceptions) => {
+  const policy = policyOf(env, sandbox, { hasEarlierData: true });
+  expect(policy.isolationOf("coder")).toMatchObject({ sharesNetwork });
+  expect(stateOf(policy)).toEqual({ state: "active", exceptions });
+  expect(policy.isEarlierInstallation).toBe(!("SANDBOX" in env));
+});
+
+test("an entry runs without a sandbox if it says so or starts containers, unless a sandbox is required", () => {
+  const containers = { containerAgents: ["coder"] };
+  for (const [policy, exemption] of [
+    [policyOf({}, false), EXEMPTIONS.entry],
+    [policyOf({}, undefined, containers), EXEMPTIONS.containers],
+  ] as const) {
+    expect(policy.isolationOf("coder")).toBeUndefined();
+    expect(exceptionsOf(policy)).toEqual([{ ...exemption, isExempt: true, agentTypes: ["coder"] }]);
+  }
+  expect(policyOf({}, true, containers).isolationOf("coder")).toBeDefined();
+  expect(policyOf({ SANDBOX: "required" }, undefined, containers).isolationOf("coder")).toBeDefined();
+});
+
+test("where no sandbox is possible, the state has no detail, and ineffective settings are named", () => {
+  const policy = policyOf({ SANDBOX_MEMORY: "1GiB" }, { processes: 64 }, { support: UNAVAILABLE });
+  expect(policy.isolationOf("coder")).toBeUndefined();
+  expect(stateOf(policy)).toEqual({ state: "unavailable", ...FAILURES.appArmor, exceptions: [] });
+  expect(policy.unenforcedSettings()).toEqual(["SANDBOX_MEMORY", '"sandbox" of coder']);
+});
+
+test("SANDBOX=off has a cause only outside of dev mode", () => {
+  const off = (devMode: boolean) =>
+    stateOf(policyOf({ SANDBOX: "off" }, undefined, { devMode, support: { launcher: null, failure: null } }));
+  expect([off(true), off(false)]).toEqual([
+    { state: "off", exceptions: [] },
+    { state: "off", ...OFF, exceptions: [] },
+  ]);
+});
+
+test("a cluster reports the gateway with the least isolation, and does not need all to answer", async () => {
+  const answers: Record<string, [string, AgentSandbox][]> = {
+    open: policyOf({}, undefined, { support: UNAVAILABLE }).states(),
+    closed: policyOf({}).states(),
+  };
+  const gateways = {
+    others: ["away", "open", "closed"].map((id) => ({ id, address: "" })),
+    serve: () => undefined,
+    call: <Result>({ id }: { id: string }) => (id in answers ? Promise.resolve(answers[id] as Result) : Promise.reject(new Unreachable())),
+  };
+  const states = await clusterStates(gateways, policyOf({}))();
+  expect(states.get("coder")).toMatchObject({ state: "unavailable", cause: expect.stringMatching(/AppArmor.*some gateways/) });
+});

@@ -1,0 +1,56 @@
+import { AgentCatalogue } from "../../../agents/catalogue.ts";
+import { isEarlierInstallation } from "../../../agents/sandbox/policy/earlier-installation.ts";
+import { OFF } from "../../../agents/sandbox/policy/exceptions.ts";
+import { exceptionsOf } from "../../../agents/sandbox/policy/group-exceptions.ts";
+import type { SandboxPolicy } from "../../../agents/sandbox/policy/sandbox-policy.ts";
+import { testSandboxSupport } from "../../../agents/sandbox/policy/sandbox-support.ts";
+import { type Config, ConfigError } from "../../../core/config/environment.ts";
+import { Layout } from "../../../core/storage/layout.ts";
+import { configuredAgents } from "../../configured-files.ts";
+import { checkSandboxSettings, sandboxPolicyOf } from "../../sandbox-setup.ts";
+import type { Finding } from "./finding.ts";
+
+const check = "sandbox";
+
+/** Starts a sandbox, and names each exception. */
+export async function checkSandbox(config: Config): Promise<Finding[]> {
+  // Other checks report an invalid file of agents, and a data folder that cannot be read.
+  const agents = await configuredAgents(config).catch(() => ({}));
+  const hasEarlierData = await isEarlierInstallation(new Layout(config.cluster?.filesDir ?? config.dataDir)).catch(() => false);
+  try {
+    await checkSandboxSettings(config, agents);
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    return error.problems.map((message) => ({ check, status: "failed", message }));
+  }
+  const support = await testSandboxSupport(config.sandbox);
+  const policy = await sandboxPolicyOf(config, new AgentCatalogue(agents), { support, hasEarlierData, diskSize: 0 });
+  const exceptions = exceptionsOf(policy).map(({ agentTypes, isExempt, cause, remedy }): Finding => {
+    const subject = isExempt ? "No sandbox for" : "Exception for";
+    return { check, status: "warning", message: `${subject} ${agentTypes.join(", ")}: ${cause}`, remedy };
+  });
+  return [supportFinding(policy, config), ...exceptions];
+}
+
+function supportFinding(policy: SandboxPolicy, { sandbox, devMode }: Config): Finding {
+  const { launcher, failure } = policy.support;
+  if (launcher !== null) {
+    return {
+      check,
+      status: "ok",
+      message: `Sessions run in sandboxes of ${launcher.kind === "command" ? "SANDBOX_COMMAND" : "bubblewrap"}.`,
+    };
+  }
+  if (failure === null && devMode)
+    return { check, status: "ok", message: "Sessions run without a sandbox, as is the default in dev mode." };
+  if (failure === null) return { check, status: "warning", message: `Sessions run without a sandbox. ${OFF.cause}`, remedy: OFF.remedy };
+  const isRequired = sandbox.mode === "required";
+  const unenforced = isRequired ? "" : policy.unenforcedSettings().join(", ");
+  const sentences = [
+    isRequired ? "SANDBOX is required, but no sandbox can be started." : "Sessions run without a sandbox.",
+    failure.cause,
+    unenforced && `These settings are not enforced: ${unenforced}.`,
+    failure.detail && `The error is: ${failure.detail}`,
+  ];
+  return { check, status: isRequired ? "failed" : "warning", message: sentences.filter(Boolean).join(" "), remedy: failure.remedy };
+}

@@ -1,0 +1,10 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/** Isolation of agents. */
+@requirements("rest-v2")
+enum AgentSandboxRules {
+  /** The list of agents has the state of the sandbox of each agent whose programs run on the gateway's machine. */
+  `REST-AGENT-SANDBOX-1`,
+}
