@@ -21,6 +21,8 @@ const SIGNALS = ["SIGINT", "SIGTERM"] as const;
 /** Time in which a stopped turn has to end, in ms. */
 const STOP_TIMEOUT_MS = 5000;
 const TITLE_LENGTH = 200;
+/** Events that are reported without a terminal, too. */
+const IMPORTANT: readonly string[] = ["agent.retrying", "mcp_server.failed", "sandbox.limit_exceeded"];
 
 interface RunOptions {
   readonly isJson: boolean;
@@ -68,8 +70,8 @@ export class ScriptedTurn {
       this.#isApart ||= separatesText(this.#view.activeTurn?.items.at(-1));
       if (event.type === "permission_requested") this.#answer(event.requestId, this.#decide(event));
       else if (event.type === "question_requested") this.#answer(event.requestId, { dismissed: true });
-      // A script's log has to explain a delay of minutes, missing tools and killed programs, too.
-      const isImportant = event.type === "agent.retrying" || event.type === "mcp_server.failed" || event.type === "sandbox.limit_exceeded";
+      // A script's log has to explain a delay of minutes, missing tools, killed programs and rejected hosts, too.
+      const isImportant = IMPORTANT.includes(event.type) || (event.type === "agent.notice" && event.code === "HOST_NOT_PERMITTED");
       if (isImportant && !process.stderr.isTTY) process.stderr.write(`${formatEvent(event, before, this.#style)}\n`);
       else if (event.type !== "turn_started") this.report(formatEvent(event, before, this.#style));
     }

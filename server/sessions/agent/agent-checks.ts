@@ -17,6 +17,7 @@ import { removeTree } from "../../core/storage/remove-tree.ts";
 import { newRecord } from "../session-record.ts";
 import { failureOf } from "./agent-failure.ts";
 import type { Provisions, StartingSession } from "./provisions.ts";
+import { RejectedHosts } from "./rejected-hosts.ts";
 
 /** Maximum duration of a check, in ms. Shorter than the default timeout of the SDK. */
 const CHECK_MS = 25_000;
@@ -62,6 +63,7 @@ export class AgentChecks {
     const signal = AbortSignal.timeout(timeoutMs);
     const session = newRecord(randomUUID(), { agentType, name: "", projectId: null, metadata: {}, cwd: null, createdBy: userId }, now());
     const workspace = layout.workspace(session.id);
+    const hosts = new RejectedHosts();
     let sandbox: Sandbox | undefined;
     let secrets = new SecretValues([]);
     let reported: Pick<AgentCheck, "account"> = {};
@@ -73,12 +75,12 @@ export class AgentChecks {
       const provided = await provisions.collect({ tenantId, session, workspace, signal, deletesIn, filesPlaced: async () => undefined });
       secrets = new SecretValues(provided.secrets);
       const { runtime, entry } = catalogue.driven(agentType);
-      sandbox = createSandbox({ entry, provisions: provided, workspace, report: ignore, warn: ignore });
+      sandbox = createSandbox({ entry, provisions: provided, workspace, report: (event) => hosts.filter(event), warn: ignore });
       const context = contextOf({ sessionId: session.id, provisions: provided, sandbox, workspace, signal, settingsChanged });
       await untilAborted(test(runtime, context), signal, () => notReady(timeoutMs));
       return { ready: true, ...reported, ...duration() };
     } catch (error) {
-      return { ready: false, ...secrets.removeFrom(failureOf(error, "AGENT_UNAVAILABLE")), ...reported, ...duration() };
+      return { ready: false, ...secrets.removeFrom(hosts.explain(failureOf(error, "AGENT_UNAVAILABLE"))), ...reported, ...duration() };
     } finally {
       await sandbox?.close();
       // Provisions can have written to the folder of the session, too.

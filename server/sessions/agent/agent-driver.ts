@@ -103,7 +103,8 @@ export class AgentDriver {
       this.#starting = undefined;
       this.#profile = undefined;
       this.#handOverReports();
-      this.#options.report({ kind: "activation_failed", ...this.#failureOf(error, "AGENT_UNAVAILABLE") });
+      const failure = this.#sandboxReports.explainStart(this.#failureOf(error, "AGENT_UNAVAILABLE"));
+      this.#options.report({ kind: "activation_failed", ...this.#secrets.removeFrom(failure) });
       return;
     }
     if (this.#starting !== starting) {

@@ -22,3 +22,12 @@ test("each turn shows a rejected host once, and only the first five, including t
   expect(turn("abcdefgha")).toBe("abcde+");
   expect(turn("h")).toBe("h");
 });
+
+test("a failed start names the host that was rejected, and the next start does not inherit it", () => {
+  const reports = new SandboxReports(() => undefined);
+  const failure = { code: "AGENT_UNAVAILABLE", message: "x".repeat(500) } as const;
+  reports.report({ type: "agent.notice", severity: "warning", title: "A.", description: "B.", code: "HOST_NOT_PERMITTED", host: "a" });
+  expect(reports.explainStart(failure).message).toBe(`${"x".repeat(493)}… A. B.`);
+  expect(reports.explainStart(failure)).toEqual(failure);
+  expect(reports.takeHeld()).toEqual([]);
+});

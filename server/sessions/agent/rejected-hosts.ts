@@ -1,4 +1,7 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentEvent } from "../../agents/runtime/agent-runtime.ts";
+import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
+import { truncate } from "../../core/security/error-message.ts";
 
 /** Maximum number of rejected hosts that a turn names. */
 const MAX_HOSTS = 5;
@@ -11,14 +14,29 @@ const FURTHER: AgentEvent = {
   description: `A turn shows only the first ${MAX_HOSTS}.`,
 };
 
+export function isRejectedHost(event: AgentEvent): event is Extract<AgentEvent, { type: "agent.notice" }> & { code: string } {
+  return event.type === "agent.notice" && event.code === "HOST_NOT_PERMITTED";
+}
+
 /** The hosts whose rejection one turn has shown. Programs retry, and may try any number of hosts. */
 export class RejectedHosts {
   readonly #shown = new Set<string | undefined>();
+  /** Text of the latest host that was shown. */
+  #latest: string | undefined;
 
   /** Returns the event to show in place of the given one; null for none. */
   filter(event: AgentEvent): AgentEvent | null {
-    if (event.type !== "agent.notice" || event.code !== "HOST_NOT_PERMITTED") return event;
+    if (!isRejectedHost(event)) return event;
     if (this.#shown.has(event.host) || this.#shown.size > MAX_HOSTS) return null;
-    return this.#shown.add(event.host).size > MAX_HOSTS ? FURTHER : event;
+    if (this.#shown.add(event.host).size > MAX_HOSTS) return FURTHER;
+    this.#latest = `${event.title} ${event.description}`;
+    return event;
+  }
+
+  /** Adds the latest host to the failure of a start or a check, which has no turn to show it. The agent may have needed the host. */
+  explain<Failure extends TurnFailure>(failure: Failure): Failure {
+    if (this.#latest === undefined) return failure;
+    const host = truncate(this.#latest, LIMITS.errorMessageLength / 2);
+    return { ...failure, message: `${truncate(failure.message, LIMITS.errorMessageLength - host.length - 1)} ${host}` };
   }
 }

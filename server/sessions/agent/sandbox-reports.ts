@@ -2,7 +2,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentEvent, TurnOutput } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
 import { truncate } from "../../core/security/error-message.ts";
-import { RejectedHosts } from "./rejected-hosts.ts";
+import { isRejectedHost, RejectedHosts } from "./rejected-hosts.ts";
 
 /** Maximum number of events that wait for a turn. */
 const MAX_HELD = 20;
@@ -40,6 +40,14 @@ export class SandboxReports {
   /** Removes and returns the held events. */
   takeHeld(): AgentEvent[] {
     return this.#held.splice(0);
+  }
+
+  /** Adds a host that the sandbox has rejected to the failure of a start. The next start reports its own. */
+  explainStart<Failure extends TurnFailure>(failure: Failure): Failure {
+    const hosts = this.#hosts.next;
+    this.#hosts.next = new RejectedHosts();
+    this.#held = this.#held.filter((event) => !isRejectedHost(event));
+    return hosts.explain(failure);
   }
 
   /** Adds the cause to the failure of an agent whose sandbox has just killed programs. */

@@ -21,7 +21,7 @@ export class HostRejectedError extends Error {
   /** @param address the address that was rejected; undefined if the name was */
   constructor(setting: HostsSetting, endpoint: Endpoint, address?: string) {
     const host = formatEndpoint(endpoint);
-    const title = `The sandbox rejected a connection to ${host}.`;
+    const title = `A connection to ${host} was rejected by the sandbox.`;
     const description = `${cautionFor(address)}The operator can permit it ${remedy(setting, entryFor(endpoint, address))}`;
     super(`${title} ${description}`);
     this.endpoint = endpoint;

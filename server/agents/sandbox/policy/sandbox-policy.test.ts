@@ -47,7 +47,12 @@ test("only the default reserve is limited to a tenth of the disk", () => {
 
 test("the settings of an entry replace the variables for that agent", () => {
   const policy = policyOf({ SANDBOX_HOSTS: "a.example", SANDBOX_READ: "/a", SANDBOX_PROCESSES: "99" }, { hosts: ["none"], memory: "1GiB" });
-  expect(policy.isolationOf("coder")).toMatchObject({ hosts: ["none"], read: ["/a"], limits: { processes: 99, memory: GIB } });
+  expect(policy.isolationOf("coder")).toMatchObject({
+    hosts: ["none"],
+    hasOwnHosts: true,
+    read: ["/a"],
+    limits: { processes: 99, memory: GIB },
+  });
   expect(policy.isolationOf("coding-agent")).toMatchObject({ hosts: ["a.example"], limits: { memory: 4 * GIB } });
 });
 

@@ -44,7 +44,8 @@ export class SandboxPolicy {
   isolationOf(agentType: string): Isolation | undefined {
     const { launcher } = this.support;
     if (launcher === null || this.#exemptionOf(agentType) !== null) return undefined;
-    const { hidden, diskSize } = this.#options;
+    const { hidden, diskSize, catalogue } = this.#options;
+    const ofEntry = sandboxOf(catalogue.entries.get(agentType)) || {};
     const { hosts = [this.isEarlierInstallation ? "host" : "public"], read = [], ...limits } = this.#settingsOf(agentType);
     return {
       launcher,
@@ -52,6 +53,7 @@ export class SandboxPolicy {
       hidden,
       sharesNetwork: sharesNetwork(hosts),
       hosts,
+      ...(ofEntry.hosts !== undefined && { hasOwnHosts: true }),
       limits: {
         processes: limits.processes,
         memory: bytesOf(limits.memory) ?? 0,
