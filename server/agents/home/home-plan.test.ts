@@ -1,0 +1,42 @@
+import { expect, test } from "vitest";
+import type { AcpAgent } from "../../../generated/gateway/types.ts";
+import { type HomeSituation, namedFolders, planHome } from "./home-plan.ts";
+
+const CODEX: AcpAgent = { runtime: "acp", command: "codex-acp" };
+const FRESH: HomeSituation = {
+  entry: CODEX,
+  home: "/private",
+  named: {},
+  gatewayHome: "/gateway",
+  inherits: false,
+  isSandboxed: true,
+  hasOwnKey: false,
+  signInFolder: undefined,
+};
+
+test.each<[string, Partial<HomeSituation>, string | undefined, string | undefined, string[]]>([
+  ["a new installation shares nothing", {}, undefined, undefined, []],
+  ["an earlier one shares both", { inherits: true }, "/gateway", "/gateway", []],
+  ["a key replaces the sign-in", { inherits: true, hasOwnKey: true }, "/gateway", undefined, []],
+  ["a stored sign-in replaces it", { inherits: true, signInFolder: "/stored" }, "/gateway", "/stored", []],
+  ["a folder of the entry is used", { inherits: true, named: { CODEX_HOME: "/named" } }, undefined, undefined, ["/named"]],
+  ["with a key it only supplies settings", { hasOwnKey: true, named: { CODEX_HOME: "/named" } }, "/named", undefined, []],
+  ["a home of the entry stays for other files", { hasOwnKey: true, named: { HOME: "/named" } }, "/named", undefined, ["/named"]],
+  ["a folder in another is not mounted", { named: { HOME: "/named", CODEX_HOME: "/named/a/b" } }, undefined, undefined, ["/named"]],
+])("settings and sign-in: %s", (_, situation, settings, signIn, sharedFolders) => {
+  const plan = planHome({ ...FRESH, ...situation });
+  expect(plan.settings.find(({ path }) => path === ".codex/config.toml")?.source.folder).toBe(settings);
+  expect(plan.signIns[0]?.source.folder).toBe(signIn);
+  expect(plan.sharedFolders).toEqual(sharedFolders);
+});
+
+test("an agent behind a wrapper stores a tenant's key in the private home, although the entry names another", () => {
+  const { environment } = planHome({ ...FRESH, entry: { ...CODEX, command: "wrapper" }, hasOwnKey: true, named: { HOME: "/named" } });
+  expect(environment).toMatchObject({ HOME: "/named", CODEX_HOME: "/private/.codex", CLAUDE_CONFIG_DIR: "/private/.claude" });
+});
+
+test("an entry names folders by absolute paths in env, and by passEnv", () => {
+  const entry = { ...CODEX, env: { CODEX_HOME: "/a/", GEMINI_CLI_HOME: "relative" }, passEnv: ["HOME", "CLAUDE_CONFIG_DIR"] };
+  const gateway = { HOME: "/gateway", CLAUDE_CONFIG_DIR: "/b", XDG_DATA_HOME: "/c" };
+  expect(namedFolders(entry, gateway)).toEqual({ CODEX_HOME: "/a", CLAUDE_CONFIG_DIR: "/b" });
+});

@@ -1,0 +1,38 @@
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { folderWith } from "../../agents/home/testing/folder-with.ts";
+import { startHomeGateway } from "../../test/fixtures/home-gateway.ts";
+
+const env = { SANDBOX: "required" };
+const FILES = {
+  ".claude/.credentials.json": '{"accessToken":"old"}',
+  ".gitconfig": "[user]\nname = Ada\n[credential]\nhelper = store\n",
+  ".npmrc": "registry=http://127.0.0.1:1",
+};
+
+test("sessions of a tenant share a package cache, and of the gateway's home they have only the git author", async () => {
+  const { open } = await startHomeGateway(await folderWith(FILES), { withTokens: true, env });
+  const [first, second, other] = await Promise.all([open("acme~ada"), open("acme~ada"), open("globex~bob")]);
+  const cache = await first.run(
+    "echo private > ~/note; mkdir $npm_config_cache; echo cached > $npm_config_cache/a; echo $npm_config_cache",
+  );
+  const show = `cat ~/note ~/.npmrc ~/.claude/.credentials.json ${cache}/a; git config --global --list`;
+  expect(await Promise.all([second.run(show), other.run(show)])).toEqual(["cached\nuser.name=Ada", "user.name=Ada"]);
+});
+
+test("a session from before sandboxes keeps its conversation and the developer's sign-in, and its former copy is deleted", async () => {
+  const home = await folderWith(FILES);
+  const before = await startHomeGateway(home, {});
+  const { id, run } = await before.open();
+  expect(await run("echo $HOME # MANGO")).toBe(home);
+  await before.gateway.close();
+
+  const { open } = await startHomeGateway(home, { dataDir: before.gateway.dataDir, env });
+  const session = await open(undefined, id);
+  expect(await session.run("cat ~/.codex/sessions/*")).toContain("MANGO");
+  await session.run("cd ~/.claude; sed s/old/new/ .credentials.json > next; mv next .credentials.json");
+  await session.delete();
+  expect(await readFile(join(home, ".claude/.credentials.json"), "utf8")).toBe('{"accessToken":"new"}');
+  await expect.poll(() => readdir(join(home, ".codex/sessions")), { timeout: 30_000 }).toEqual([]);
+});
