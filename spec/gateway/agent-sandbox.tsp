@@ -42,13 +42,14 @@ union SandboxState {
 }
 
 /**
- * Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder. Later
- * versions may add others.
+ * Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
+ * `agent_folder` for a folder that the agent's entry names in place of a home folder. Later versions may add others.
  */
 union SandboxExceptionKind {
   string,
   "network",
   "home_files",
+  "agent_folder",
 }
 
 /** A part of the gateway's machine that sandboxes share. */

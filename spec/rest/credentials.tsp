@@ -34,7 +34,7 @@ model CredentialPage is Page<Credential>;
 /** Request body for creating or replacing a credential. */
 model NewCredential {
   /**
-   * Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it with their next start.
+   * Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.
    */
   @minLength(1)
   @maxLength(16384)

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
-import { type HomeSituation, namedFolders, planHome } from "./home-plan.ts";
+import { type HomeSituation, namedFolders, planHome, sharesNamedFolder } from "./home-plan.ts";
 
 const CODEX: AcpAgent = { runtime: "acp", command: "codex-acp" };
 const FRESH: HomeSituation = {
@@ -33,6 +33,15 @@ test.each<[string, Partial<HomeSituation>, string | undefined, string | undefine
 test("an agent behind a wrapper stores a tenant's key in the private home, although the entry names another", () => {
   const { environment } = planHome({ ...FRESH, entry: { ...CODEX, command: "wrapper" }, hasOwnKey: true, named: { HOME: "/named" } });
   expect(environment).toMatchObject({ HOME: "/named", CODEX_HOME: "/private/.codex", CLAUDE_CONFIG_DIR: "/private/.claude" });
+});
+
+test.each<[Partial<AcpAgent>, boolean]>([
+  [{ passEnv: ["HOME"] }, false],
+  [{ passEnv: ["CODEX_HOME"] }, true],
+  [{ env: { CODEX_HOME: "/named" }, credentials: ["OPENAI_API_KEY"] }, false],
+  [{ env: { HOME: "/named" }, credentials: ["OPENAI_API_KEY"] }, true],
+])("tenants share a folder of the entry %j: %s", (fields, shares) => {
+  expect(sharesNamedFolder({ ...CODEX, ...fields })).toBe(shares);
 });
 
 test("an entry names folders by absolute paths in env, and by passEnv", () => {

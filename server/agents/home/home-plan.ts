@@ -52,9 +52,21 @@ export function namedFolders(entry: AgentConfig, gateway: Readonly<NodeJS.Proces
   return Object.fromEntries(values.filter(([, value]) => isAbsolute(value)).map(([name, value]) => [name, resolve(value)]));
 }
 
+/** Whether sessions of an entry without a personal key or sign-in write to a folder that it names. Pure. */
+export function sharesNamedFolder(entry: AgentConfig): boolean {
+  if (entry.runtime !== "acp") return false;
+  const passed = FOLDER_VARIABLES.filter((name) => name !== "HOME" && entry.passEnv?.includes(name));
+  const replaced = (entry.credentials ?? []).some(isModelKey) ? homeFactsOf(entry).map(({ variable }) => variable) : [];
+  return [...Object.keys(namedFolders(entry, {})), ...passed].some((name) => !replaced.includes(name));
+}
+
 /** Whether variables contain a key that a known agent would use in place of its sign-in. Pure. */
 export function hasModelKey(environment: Readonly<Environment>): boolean {
-  return KNOWN_HOMES.some(({ keyVariables }) => keyVariables.some((name) => name in environment));
+  return Object.keys(environment).some(isModelKey);
+}
+
+function isModelKey(variable: string): boolean {
+  return KNOWN_HOMES.some(({ keyVariables }) => keyVariables.includes(variable));
 }
 
 /**

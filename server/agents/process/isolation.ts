@@ -55,4 +55,6 @@ export interface PrivateHome {
   readonly mounts: readonly Mount[];
   /** Sign-in files that it has while programs run, in place of those that known agents have stored. Absent if it stays as it is. */
   readonly signIns?: readonly HomeFile[];
+  /** Whether `HOME` may name the gateway's home folder, because `mounts` contains it or parts of it. */
+  readonly mountsGatewayHome?: boolean;
 }

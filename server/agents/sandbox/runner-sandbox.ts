@@ -18,7 +18,8 @@ export class RunnerSandbox implements Sandbox {
     const { runner, home } = await this.#run.opened;
     const { HOME: wanted } = given.env;
     // The gateway's own home and temporary folder do not exist inside.
-    const folders = { HOME: wanted === undefined || wanted === process.env["HOME"] ? home : wanted, TMPDIR: "/tmp" };
+    const isMissing = wanted === undefined || (wanted === process.env["HOME"] && !this.#options.home?.mountsGatewayHome);
+    const folders = { HOME: isMissing ? home : wanted, TMPDIR: "/tmp" };
     let command: Command = { ...given, env: { ...given.env, ...folders, ...workGuard()?.environment } };
     for (const part of this.#options.parts) command = (await part.adapt?.(command)) ?? command;
     await whenNotHeld();

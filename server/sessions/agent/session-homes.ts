@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { homedir } from "node:os";
-import { resolve } from "node:path";
+import { join, resolve } from "node:path";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { removeFromHome } from "../../agents/home/home-files.ts";
@@ -10,6 +10,8 @@ import { findHomeSources, formerAgentFolders } from "../../agents/home/home-sour
 import { cacheEnvironment, PackageCaches } from "../../agents/home/package-caches.ts";
 import { knownAgentNamed, knownAgentOf } from "../../agents/known-agents.ts";
 import type { AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
+import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
+import { EXCEPTIONS } from "../../agents/sandbox/policy/exceptions.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
@@ -34,6 +36,7 @@ export class SessionHomes {
   readonly #options: SessionHomesOptions;
   readonly #caches: PackageCaches;
   readonly #gatewayHome: string;
+  readonly #reported = new Set<string>();
 
   constructor(options: SessionHomesOptions) {
     this.#options = options;
@@ -44,23 +47,30 @@ export class SessionHomes {
   /** Follows the sources of the sandbox, of credentials and of sign-ins. */
   readonly provide: ProvisionSource = async (starting, earlier) => {
     const { layout, catalogue, env } = this.#options;
-    const { tenantId, session, deletesIn } = starting;
+    const { session, deletesIn } = starting;
     const { entry } = catalogue.driven(session.agentType);
     if (entry === undefined || !this.#needsHome(entry, starting, earlier)) return {};
     const [gatewayHome, { isolation }, warn] = [this.#gatewayHome, earlier, this.#warning(session.id)];
     const home = resolve(layout.home(typeof deletesIn === "object" ? deletesIn.sessionId : session.id));
     if (typeof deletesIn !== "object") await mkdir(home, { recursive: true, mode: 0o700 });
-    const cache = resolve(await this.#caches.open(tenantId, earlier.isPersonal ? session.createdBy : null));
-    await this.#caches.copyInstalled(cache, entry, gatewayHome).catch(warn);
     const plan = await this.#plan(entry, home, starting, earlier);
+    // Without a mount, only a folder of the home is writable.
+    const hasMounts = isolation === undefined || mountsOtherFolders(isolation.launcher);
+    const cache = hasMounts ? await this.#openCache(entry, starting, earlier) : join(home, ".cache");
     if (deletesIn === undefined) await prepareHome({ layout, sessionId: session.id, plan, cache, isolation, gatewayHome, env, warn });
-    const isSandboxed = isolation !== undefined;
-    if (isSandboxed) for (const folder of plan.sharedFolders) await mkdir(folder, { recursive: true }).catch(warn);
-    const mounts = [cache, ...plan.sharedFolders.filter(existsSync)].map((path) => ({ source: path, target: path, isWritable: true }));
-    // These replace the entry's own variables: all tenants would share a cache that it names.
-    const environment = { ...cacheEnvironment(cache, home), ...plan.environment, ...(isSandboxed ? { TMPDIR: "/tmp" } : {}) };
-    const hasSignIns = entry.runtime === "acp" && deletesIn === undefined;
-    return { environment, home: { path: home, mounts, ...(hasSignIns ? { signIns: plan.signIns } : {}) } };
+    if (isolation !== undefined) for (const folder of plan.sharedFolders) await mkdir(folder, { recursive: true }).catch(warn);
+    else if (plan.sharedFolders.length > 0) this.#reportSharedFolder(session.agentType);
+    const folders = hasMounts ? [cache, ...plan.sharedFolders.filter(existsSync)] : [];
+    return {
+      // These replace the entry's own variables: all tenants would share a cache that it names.
+      environment: { ...cacheEnvironment(cache, home), ...plan.environment },
+      home: {
+        path: home,
+        mounts: folders.map((path) => ({ source: path, target: path, isWritable: true })),
+        ...(entry.runtime === "acp" && deletesIn === undefined ? { signIns: plan.signIns } : {}),
+        ...(deletesIn === "shared" && hasMounts ? { mountsGatewayHome: true } : {}),
+      },
+    };
   };
 
   /**
@@ -108,6 +118,20 @@ export class SessionHomes {
     // No program of a member runs during a deletion, unless a session has left one in a folder of the entry.
     if (usable.length > 0) return plan;
     return { ...plan, environment: { HOME: gatewayHome }, sharedFolders: await formerAgentFolders(gatewayHome, isolation?.hidden ?? []) };
+  }
+
+  async #openCache(entry: AgentConfig, { tenantId, session }: StartingSession, { isPersonal }: AgentProvisions): Promise<string> {
+    const cache = resolve(await this.#caches.open(tenantId, isPersonal ? session.createdBy : null));
+    await this.#caches.copyInstalled(cache, entry, this.#gatewayHome).catch(this.#warning(session.id));
+    return cache;
+  }
+
+  /** Logs once what the sandbox policy reports only for agents with a sandbox. */
+  #reportSharedFolder(agentType: string): void {
+    if (this.#reported.has(agentType)) return;
+    this.#reported.add(agentType);
+    const { cause, remedy } = EXCEPTIONS.agentFolder;
+    this.#options.log.warn({ agentType, cause, remedy }, "sessions share a folder of their agent");
   }
 
   #warning(sessionId: string): (error: unknown) => void {

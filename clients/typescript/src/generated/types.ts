@@ -3221,7 +3221,7 @@ export interface NewAutomation {
 
 /** Request body for creating or replacing a credential. */
 export interface NewCredential {
-  /** Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it with their next start. */
+  /** Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn. */
   value: string;
 }
 
@@ -4470,10 +4470,10 @@ export interface SandboxException {
 }
 
 /**
- * Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder. Later
- * versions may add others.
+ * Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
+ * `agent_folder` for a folder that the agent's entry names in place of a home folder. Later versions may add others.
  */
-export type SandboxExceptionKind = string | "network" | "home_files";
+export type SandboxExceptionKind = string | "network" | "home_files" | "agent_folder";
 
 /** The sandbox is ready. */
 export interface SandboxInit {

@@ -1,4 +1,4 @@
-import type { Mount } from "../../process/isolation.ts";
+import type { Launcher, Mount } from "../../process/isolation.ts";
 
 /** Placeholders of `SANDBOX_COMMAND` that have one value. */
 const SINGLE = ["runner", "node", "workspace", "home", "id", "memory", "processes"] as const;
@@ -8,6 +8,11 @@ const OF_MOUNT = ["source", "target", "mode"] as const;
 const PLACEHOLDER = /(?<!\$)\{([A-Za-z]+)\}/g;
 
 export type CommandValues = Readonly<Record<(typeof SINGLE)[number], string>>;
+
+/** Whether a launcher mounts other folders than the workspace and the home. */
+export function mountsOtherFolders(launcher: Launcher): boolean {
+  return launcher.kind === "bubblewrap" || launcher.words.flatMap(placeholdersOf).includes("source");
+}
 
 /** Returns what is wrong with the words of `SANDBOX_COMMAND`, as the end of a sentence that begins with its name; null if they are valid. */
 export function commandProblem(words: readonly string[]): string | null {

@@ -35,4 +35,10 @@ export const EXCEPTIONS = {
     cause: "Sessions share the gateway's .npmrc and agent sign-ins, because a version without sandboxes has created this installation.",
     remedy: "Give tenants or people their own keys or sign-ins, and set SANDBOX=required.",
   },
+  agentFolder: {
+    kind: "agent_folder",
+    cause:
+      "Sessions of all tenants can read and change a folder that the entry in AGENTS_FILE names, such as HOME, and what agents store there.",
+    remedy: "Remove HOME, CODEX_HOME, CLAUDE_CONFIG_DIR, GEMINI_CLI_HOME and the XDG variables from the entry's env and passEnv.",
+  },
 } as const satisfies Record<string, SandboxException>;

@@ -3,6 +3,7 @@ import type { SandboxConfig } from "../../../core/config/sandbox.ts";
 import { bytesOf } from "../../../core/config/sizes.ts";
 import { sharesNetwork } from "../../../core/security/host-rules.ts";
 import { sandboxOf, startsPrograms } from "../../entry-sandbox.ts";
+import { sharesNamedFolder } from "../../home/home-plan.ts";
 import type { Isolation } from "../../process/isolation.ts";
 import { EXCEPTIONS, EXEMPTIONS, OFF } from "./exceptions.ts";
 import type { Explanation } from "./failure-causes.ts";
@@ -83,7 +84,7 @@ export class SandboxPolicy {
     if (failure !== null) return { state: "unavailable", cause: failure.cause, remedy: failure.remedy, exceptions: [] };
     const exemption = this.#exemptionOf(agentType);
     if (exemption !== null) return { state: "exempt", ...exemption, exceptions: [] };
-    return { state: "active", exceptions: this.#exceptionsOf(agentType) };
+    return { state: "active", exceptions: [...this.#exceptionsOf(agentType), ...this.#folderExceptionsOf(agentType)] };
   }
 
   #exceptionsOf(agentType: string): SandboxException[] {
@@ -91,6 +92,11 @@ export class SandboxPolicy {
     const exceptions: SandboxException[] = hosts !== undefined && sharesNetwork(hosts) ? [EXCEPTIONS.chosenNetwork] : [];
     if (!this.isEarlierInstallation) return exceptions;
     return [...(hosts === undefined ? [EXCEPTIONS.earlierNetwork] : exceptions), EXCEPTIONS.homeFiles];
+  }
+
+  #folderExceptionsOf(agentType: string): SandboxException[] {
+    const entry = this.#options.catalogue.entries.get(agentType);
+    return entry !== undefined && sharesNamedFolder(entry) ? [EXCEPTIONS.agentFolder] : [];
   }
 
   #exemptionOf(agentType: string): Explanation | null {

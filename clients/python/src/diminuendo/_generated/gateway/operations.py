@@ -5379,7 +5379,7 @@ class CredentialsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - value: Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it with their next start.
+        - value: Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.
         """
         request = Request(
             "PUT",

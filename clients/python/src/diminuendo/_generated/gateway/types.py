@@ -657,9 +657,10 @@ SandboxExceptionKind: TypeAlias = Union[
     str,
     Literal["network"],
     Literal["home_files"],
+    Literal["agent_folder"],
 ]
-"""Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder. Later
-versions may add others.
+"""Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
+`agent_folder` for a folder that the agent's entry names in place of a home folder. Later versions may add others.
 """
 
 
@@ -4547,7 +4548,7 @@ class NewCredential(TypedDict):
     """Request body for creating or replacing a credential."""
 
     value: str
-    """Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it with their next start."""
+    """Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn."""
 
 
 class NewDevice(TypedDict):
