@@ -65,6 +65,7 @@ import "./rest/skills.tsp";
 import "./rest/search.tsp";
 import "./rest/sign-in-providers.tsp";
 import "./rest/credentials.tsp";
+import "./rest/personal-credentials.tsp";
 import "./rest/invitations.tsp";
 import "./rest/integrations.tsp";
 import "./rest/webhooks.tsp";

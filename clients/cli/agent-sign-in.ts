@@ -14,7 +14,10 @@ export function signInInstructions({ url, message, methods, methodId }: AgentSig
 }
 
 /** Shows a sign-in until it has ended, and passes the lines of standard input on as codes. Ctrl-C cancels it. */
-export async function followSignIn({ agentSignIns }: RestClient, started: AgentSignIn): Promise<AgentSignIn> {
+export async function followSignIn(
+  agentSignIns: RestClient["agentSignIns" | "personalSignIns"],
+  started: AgentSignIn,
+): Promise<AgentSignIn> {
   const signInId = started.id;
   const codes: string[] = [];
   let isInterrupted = false;

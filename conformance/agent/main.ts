@@ -1,4 +1,7 @@
 import { once } from "node:events";
+import { writeFile } from "node:fs/promises";
+import { homedir } from "node:os";
+import { join } from "node:path";
 import { Readable, Writable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { agent, methods, ndJsonStream } from "@agentclientprotocol/sdk";
@@ -24,6 +27,7 @@ if (process.argv.includes("--slow-start")) {
 if (process.argv.includes("--sign-in")) {
   process.stdout.write("Visit https://example.com/sign-in\nEnter the code: ");
   await once(process.stdin, "data");
+  await writeFile(join(homedir(), ".conformance-agent"), "conformance-token");
   process.exit(0);
 }
 

@@ -88,6 +88,24 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
         ? { ...answer, body: { ...(answer.body as object), value: "second" } }
         : answer,
   })),
+  onHttp({ name: "personal-credential-readable", rule: "REST-PERSONAL-1", about: "Returns the values of personal credentials." }, () => ({
+    answer: ({ path }, answer) =>
+      path === "/api/v1/me/credentials/OWN_TOKEN" && answer.status === 200
+        ? { ...answer, body: { ...(answer.body as object), value: "own" } }
+        : answer,
+  })),
+  onHttp({ name: "personal-sign-in-revealed", rule: "REST-PERSONAL-2", about: "Reveals that another member has a sign-in." }, () => ({
+    answer: ({ path }, answer) =>
+      path.startsWith("/api/v1/me/agent-sign-ins/") && answer.status === 404
+        ? { ...answer, status: 403, body: { ...(answer.body as object), status: 403, code: "FORBIDDEN" } }
+        : answer,
+  })),
+  onHttp({ name: "personal-session-for-all", rule: "REST-PERSONAL-3", about: "Accepts turns of others in a personal session." }, () => ({
+    answer: ({ path }, answer) =>
+      path.endsWith("/turns") && answer.status === 403 && JSON.stringify(answer.body).includes("personal")
+        ? { status: 202, headers: JSON_TYPE, body: { turnId: INVITED.id } }
+        : answer,
+  })),
   onHttp({ name: "skill-for-all", rule: "REST-SKILL-1", about: "Ignores that a session has disabled a skill." }, () => ({
     answer: ({ method, path }, answer) =>
       method === "GET" && path.startsWith("/api/v1/skills?sessionId=") && answer.status === 200

@@ -101,6 +101,8 @@ export const LIMITS = {
   agentStartTimeout: 120000,
   /** Time within which the sign-in of an agent must be completed. In ms. */
   agentSignInTimeout: 600000,
+  /** Maximum number of personal credentials of a member. In credentials. */
+  personalCredentials: 100,
   /**
    * Maximum amount of earlier conversation that is added to the first prompt of an agent that does not know the session. The
    * newest messages are included first, and only whole ones, unless the newest message alone exceeds the limit. In bytes.

@@ -175,6 +175,7 @@ import type {
   SignInProvider,
   SignInProviderName,
   SignInProviderPage,
+  SignedInAgentPage,
   Skill,
   SkillContent,
   SkillId,
@@ -1510,6 +1511,100 @@ export interface CredentialsDeleteInput {
 
 export type CredentialsDeleteResult = { status: 204 };
 
+export interface PersonalCredentialsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type PersonalCredentialsListResult = { status: 200; body: CredentialPage };
+
+export interface PersonalCredentialsReadInput {
+  name: CredentialName;
+}
+
+export type PersonalCredentialsReadResult = { status: 200; body: Credential; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
+export interface PersonalCredentialsWriteInput {
+  name: CredentialName;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+  body: NewCredential;
+}
+
+export type PersonalCredentialsWriteResult = { status: 200; body: Credential; headers: { etag: string } } | { status: 201; body: Credential; headers: { location: string; etag: string } };
+
+export interface PersonalCredentialsDeleteInput {
+  name: CredentialName;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+}
+
+export type PersonalCredentialsDeleteResult = { status: 204 };
+
+export interface PersonalSignInsStartInput {
+  body: AgentSignInRequest;
+}
+
+export type PersonalSignInsStartResult = { status: 202; body: AgentSignIn };
+
+export interface PersonalSignInsReadInput {
+  /** ID of the sign-in. */
+  signInId: Uuid;
+}
+
+export type PersonalSignInsReadResult = { status: 200; body: AgentSignIn };
+
+export interface PersonalSignInsSendCodeInput {
+  /** ID of the sign-in. */
+  signInId: Uuid;
+  body: AgentSignInCode;
+}
+
+export type PersonalSignInsSendCodeResult = { status: 200; body: AgentSignIn };
+
+export interface PersonalSignInsCancelInput {
+  /** ID of the sign-in. */
+  signInId: Uuid;
+}
+
+export type PersonalSignInsCancelResult = { status: 200; body: AgentSignIn };
+
+export interface PersonalSignedInAgentsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type PersonalSignedInAgentsListResult = { status: 200; body: SignedInAgentPage };
+
+export interface PersonalSignedInAgentsDeleteInput {
+  agentType: AgentType;
+}
+
+export type PersonalSignedInAgentsDeleteResult = { status: 204 };
+
+export interface SignedInAgentsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type SignedInAgentsListResult = { status: 200; body: SignedInAgentPage };
+
+export interface SignedInAgentsDeleteInput {
+  agentType: AgentType;
+}
+
+export type SignedInAgentsDeleteResult = { status: 204 };
+
 export interface InvitationsListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
   limit: number;
@@ -2527,13 +2622,13 @@ export interface AgentsOperations<Call> {
 
   /**
    * Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
-   * tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
+   * caller, else the tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
    */
   readonly settings: (input: AgentsSettingsInput, call: Call) => Promise<AgentsSettingsResult>;
 
   /**
-   * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the tenant. The
-   * provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
+   * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the caller, else the
+   * tenant. The provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
    */
   readonly check: (input: AgentsCheckInput, call: Call) => Promise<AgentsCheckResult>;
 }
@@ -2887,6 +2982,57 @@ export interface CredentialsOperations<Call> {
 
   /** Deletes a credential. Running agents keep its value until they end. */
   readonly delete: (input: CredentialsDeleteInput, call: Call) => Promise<CredentialsDeleteResult>;
+}
+
+export interface PersonalCredentialsOperations<Call> {
+  /** Lists the caller's credentials by name. */
+  readonly list: (input: PersonalCredentialsListInput, call: Call) => Promise<PersonalCredentialsListResult>;
+
+  /** Returns a credential of the caller without its value. Fails with `NOT_FOUND` if it does not exist. */
+  readonly read: (input: PersonalCredentialsReadInput, call: Call) => Promise<PersonalCredentialsReadResult>;
+
+  /**
+   * Creates or replaces a credential of the caller. Agents that list its name in `personalCredentials` use it from their next turn on.
+   * Fails with `INVALID_MESSAGE` beyond the limit `personalCredentials`.
+   */
+  readonly write: (input: PersonalCredentialsWriteInput, call: Call) => Promise<PersonalCredentialsWriteResult>;
+
+  /** Deletes a credential of the caller. A running turn keeps its value until it ends. */
+  readonly delete: (input: PersonalCredentialsDeleteInput, call: Call) => Promise<PersonalCredentialsDeleteResult>;
+}
+
+export interface PersonalSignInsOperations<Call> {
+  /**
+   * Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
+   * `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
+   * is cancelled.
+   */
+  readonly start: (input: PersonalSignInsStartInput, call: Call) => Promise<PersonalSignInsStartResult>;
+
+  /** Returns a sign-in of the caller. Fails with `NOT_FOUND` once its gateway has ended, and some minutes after `expiresAt`. */
+  readonly read: (input: PersonalSignInsReadInput, call: Call) => Promise<PersonalSignInsReadResult>;
+
+  /** Passes a code to the agent of the caller's sign-in. Fails with `CONFLICT` unless `needsCode` is true. */
+  readonly sendCode: (input: PersonalSignInsSendCodeInput, call: Call) => Promise<PersonalSignInsSendCodeResult>;
+
+  /** Cancels a sign-in of the caller. A sign-in that has ended stays unchanged. */
+  readonly cancel: (input: PersonalSignInsCancelInput, call: Call) => Promise<PersonalSignInsCancelResult>;
+}
+
+export interface PersonalSignedInAgentsOperations<Call> {
+  /** Lists the agents to which the caller has signed in. */
+  readonly list: (input: PersonalSignedInAgentsListInput, call: Call) => Promise<PersonalSignedInAgentsListResult>;
+
+  /** Signs the caller out of an agent. Deletes the stored sign-in, without revoking it at the provider. */
+  readonly delete: (input: PersonalSignedInAgentsDeleteInput, call: Call) => Promise<PersonalSignedInAgentsDeleteResult>;
+}
+
+export interface SignedInAgentsOperations<Call> {
+  /** Lists the agents that operators have signed in for all tenants. Omits sign-ins in the home folder of the gateway's user. */
+  readonly list: (input: SignedInAgentsListInput, call: Call) => Promise<SignedInAgentsListResult>;
+
+  /** Signs an agent out for all tenants. Deletes the stored sign-in, without revoking it at the provider. */
+  readonly delete: (input: SignedInAgentsDeleteInput, call: Call) => Promise<SignedInAgentsDeleteResult>;
 }
 
 export interface InvitationsOperations<Call> {
@@ -3266,6 +3412,10 @@ export interface Operations<Call> {
   readonly search: SearchOperations<Call>;
   readonly signInProviders: SignInProvidersOperations<Call>;
   readonly credentials: CredentialsOperations<Call>;
+  readonly personalCredentials: PersonalCredentialsOperations<Call>;
+  readonly personalSignIns: PersonalSignInsOperations<Call>;
+  readonly personalSignedInAgents: PersonalSignedInAgentsOperations<Call>;
+  readonly signedInAgents: SignedInAgentsOperations<Call>;
   readonly invitations: InvitationsOperations<Call>;
   readonly integrations: IntegrationsOperations<Call>;
   readonly webhooks: WebhooksOperations<Call>;

@@ -238,6 +238,8 @@ import type {
   SettingsUpdated,
   SignInProvider,
   SignInProviderPage,
+  SignedInAgent,
+  SignedInAgentPage,
   Skill,
   SkillContent,
   SkillFile,
@@ -543,6 +545,7 @@ export function serializeSession(value: Session): string {
   let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"agentType\":" + JSON.stringify(value.agentType) + ",\"status\":\"" + value.status + "\",\"projectId\":" + (value.projectId === null ? "null" : `"${value.projectId}"`) + ",\"metadata\":" + (JSON.stringify(value.metadata) ?? "null") + ",\"archived\":" + value.archived + ",\"createdAt\":\"" + value.createdAt + "\",\"updatedAt\":\"" + value.updatedAt + "\",\"lastSeq\":" + jsonNumber(value.lastSeq) + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"usage\":" + serializeSessionUsage(value.usage);
   if (value.cwd !== undefined) json += ",\"cwd\":" + JSON.stringify(value.cwd);
   if (value.repository !== undefined) json += ",\"repository\":" + serializeSessionRepository(value.repository);
+  if (value.isPersonal !== undefined) json += ",\"isPersonal\":" + value.isPersonal;
   return json + "}";
 }
 
@@ -860,6 +863,10 @@ export function serializeCredential(value: Credential): string {
 
 export function serializeKeyRotation(value: KeyRotation): string {
   return "{\"keyId\":" + JSON.stringify(value.keyId) + ",\"reencrypted\":" + jsonNumber(value.reencrypted) + ",\"unreadable\":" + jsonNumber(value.unreadable) + ",\"examples\":" + `[${value.examples.map(serializeUnreadableSecret).join(",")}]` + "}";
+}
+
+export function serializeSignedInAgentPage(value: SignedInAgentPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeSignedInAgent).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
 
 export function serializeInvitationPage(value: InvitationPage): string {
@@ -1383,6 +1390,7 @@ export function serializeAgent(value: Agent): string {
   if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeAgentModel).join(",")}]`;
   if (value.pricing !== undefined) json += ",\"pricing\":" + serializeAgentPricing(value.pricing);
   if (value.sandbox !== undefined) json += ",\"sandbox\":" + serializeAgentSandbox(value.sandbox);
+  if (value.personalCredentials !== undefined) json += ",\"personalCredentials\":" + (JSON.stringify(value.personalCredentials) ?? "null");
   if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
   return json + "}";
 }
@@ -1459,6 +1467,10 @@ export function serializeSearchFacets(value: SearchFacets): string {
 
 export function serializeUnreadableSecret(value: UnreadableSecret): string {
   return "{\"tenantId\":" + JSON.stringify(value.tenantId) + ",\"subject\":" + JSON.stringify(value.subject) + ",\"message\":" + JSON.stringify(value.message) + "}";
+}
+
+export function serializeSignedInAgent(value: SignedInAgent): string {
+  return "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"signedInAt\":\"" + value.signedInAt + "\"}";
 }
 
 export function serializeInvitation(value: Invitation): string {

@@ -7,7 +7,7 @@ import { secretNames } from "./secret-variables.ts";
 export interface AgentEnvironment {
   /** Environment of the gateway. */
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Whether the tenant has stored a credential. */
+  /** Whether the tenant or the caller has stored a credential. */
   readonly hasCredential: (name: string) => Promise<boolean>;
 }
 

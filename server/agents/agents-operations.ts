@@ -17,8 +17,8 @@ export interface AgentsOperationsOptions {
   readonly settings: (agentType: string, caller: Membership) => Promise<AgentSettings>;
   /** Returns the state of the sandboxes, by agent type. */
   readonly sandboxes: () => Promise<ReadonlyMap<string, AgentSandbox>>;
-  /** Whether a tenant has stored a credential. */
-  readonly hasCredential: (tenantId: string, name: string) => Promise<boolean>;
+  /** Whether the tenant has stored a credential, or the member has something that replaces it for an agent. */
+  readonly hasCredential: (caller: Membership, agentType: string, name: string) => Promise<boolean>;
 }
 
 /** Handlers of `/api/v1/agents`. */
@@ -29,14 +29,14 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
     this.#options = options;
   }
 
-  async list(request: rest.AgentsListInput, { membership: { tenantId } }: AgentsCall) {
+  async list(request: rest.AgentsListInput, { membership }: AgentsCall) {
     const sandboxes = await this.#options.sandboxes();
     const agents = this.#options.catalogue.list().map((agent): Agent => {
       const sandbox = sandboxes.get(agent.agentType);
       return sandbox === undefined ? agent : { ...agent, sandbox };
     });
     const page = pageByKey(request, agents, ({ agentType }) => agentType);
-    return listed(page, (agent) => this.#withProblem(agent, tenantId));
+    return listed(page, (agent) => this.#withProblem(agent, membership));
   }
 
   async settings({ agentType }: rest.AgentsSettingsInput, { membership }: AgentsCall) {
@@ -47,11 +47,11 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
     return { status: 200, body: await this.#options.check(agentType, membership) } as const;
   }
 
-  async #withProblem(agent: Agent, tenantId: string): Promise<Agent> {
+  async #withProblem(agent: Agent, caller: Membership): Promise<Agent> {
     const { catalogue, hasCredential } = this.#options;
     const problem = await catalogue.problem(agent.agentType, {
       env: process.env,
-      hasCredential: (name) => hasCredential(tenantId, name),
+      hasCredential: (name) => hasCredential(caller, agent.agentType, name),
     });
     return problem === null ? agent : { ...agent, problem };
   }

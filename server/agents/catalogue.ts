@@ -7,6 +7,7 @@ import { endpointOf, offeredModels } from "./model/providers/model-entry.ts";
 import { addressOf } from "./model/providers/providers.ts";
 import { ModelClient } from "./model/requests/model-client.ts";
 import type { FirstTurn } from "./model/session-title.ts";
+import { personalCredentialNames } from "./personal-credential-names.ts";
 import type { Podium } from "./podium/podium.ts";
 import { secretNames, secretVariables } from "./secret-variables.ts";
 import { type SkillsFolder, skillsFolderOf } from "./skills-folder.ts";
@@ -63,6 +64,7 @@ export class AgentCatalogue {
     const defaultType = this.defaultType();
     const agents = [...this.#entries].map(([agentType, entry]): Agent => {
       const { title = agentType, description = "", runtime, pricing } = entry;
+      const personalCredentials = personalCredentialNames(entry);
       return {
         agentType,
         title,
@@ -72,6 +74,7 @@ export class AgentCatalogue {
         isDefault: agentType === defaultType,
         ...(runtime === "ensemble" ? { model: entry.model, models: offeredModels(entry) } : {}),
         ...(pricing === undefined ? {} : { pricing }),
+        ...(personalCredentials.length === 0 ? {} : { personalCredentials }),
       };
     });
     return agents.sort((left, right) => (left.agentType < right.agentType ? -1 : 1));
@@ -95,7 +98,7 @@ export class AgentCatalogue {
   /**
    * Asks a model to name a session after its first turn: that of its agent, else the one whose entry has `namesSessions`.
    *
-   * @param keyOf returns a credential of the tenant, or null
+   * @param keyOf returns a credential of the session's creator or tenant, or null
    * @returns null if there is no model
    * @throws ModelError if the model does not answer
    */

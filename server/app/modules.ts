@@ -72,6 +72,8 @@ export async function createModules(core: Core, port: number, connections: () =>
     settings,
     integrations,
     credentials: credentials.store,
+    personal: credentials.personal,
+    signInKeeper: credentials.signIns,
   });
   const audit = use("audit", auditModule, sessions, settings);
   const notifications = use("notifications", notificationsModule, sessions, people, settings);

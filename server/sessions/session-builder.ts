@@ -23,6 +23,7 @@ import type { AgentHosts } from "./hosting/agent-hosts.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { SessionRecord } from "./session-record.ts";
 import { SessionRuntime, type SessionRuntimeOptions } from "./session-runtime.ts";
+import { setSessionFields } from "./session-store.ts";
 
 export interface SessionBuilderOptions {
   storage: Storage;
@@ -88,6 +89,7 @@ export class SessionBuilder {
       onQueued: (...queued) => onQueued(record.id, ...queued),
       now,
       attachments: this.#attachments(tenantId, record.id, logger),
+      storeScope: (credentialScope) => storage.transact({ kind: "registry", tenantId }, [setSessionFields(record.id, { credentialScope })]),
       hosting: entry === null ? null : { hosts, entry, conversation: new EarlierConversation(storage, record.id) },
       driver: {
         agent: catalogue.driven(record.agentType),

@@ -14,6 +14,7 @@ import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import { MemoryFile } from "./agent/memory-file.ts";
 import { copyTranscripts } from "./agent/transcript-files.ts";
 import { creationEntry } from "./audited-session.ts";
+import type { InitialScope } from "./credential-scope.ts";
 import type { HistoryService } from "./history/history-service.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { McpServers } from "./mcp/mcp-servers.ts";
@@ -32,6 +33,7 @@ export interface SessionForkerOptions {
   sessions: SessionsService;
   history: HistoryService;
   mcpServers: Pick<McpServers, "forFork">;
+  scopeOf: InitialScope;
 }
 
 const PAGE_EVENTS = 1000;
@@ -57,9 +59,10 @@ export class SessionForker {
     const { agentType, name: original, projectId, metadata, cwd } = source.record;
     const repository = source.record.repository === null ? null : unclonedOf(source.record.repository);
     const storeServers = await this.#options.mcpServers.forFork(call, source.record.id);
+    const credentialScope = await this.#options.scopeOf(call, agentType);
     const fork = await this.#options.directory.createFrom(
       call.membership.tenantId,
-      { agentType, name: name ?? original, projectId, metadata, cwd, repository, createdBy: call.membership.userId },
+      { agentType, name: name ?? original, projectId, metadata, cwd, repository, createdBy: call.membership.userId, credentialScope },
       (record) => [
         setSessionFields(record.id, { copiedSeq: untilSeq }),
         creationEntry(call.origin, record, source.record.id),

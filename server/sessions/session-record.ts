@@ -1,6 +1,12 @@
 import { randomUUID } from "node:crypto";
 import type { Cost, Session, SessionRepository, SessionStatus } from "../../generated/gateway/types.ts";
 
+/**
+ * Owner of the keys and sign-ins that a session's agent uses. `shared`: the tenant and the operator. `personal`: its creator before them.
+ * `undecided`: it can still become either. See `CredentialScopeGuard`.
+ */
+export type CredentialScope = "shared" | "undecided" | "personal";
+
 /** A session's row in its tenant's registry. */
 export interface SessionRecord {
   readonly id: string;
@@ -14,6 +20,7 @@ export interface SessionRecord {
   /** Null if the session began without a repository. */
   repository: SessionRepository | null;
   readonly createdBy: string;
+  credentialScope: CredentialScope;
   /** Unix milliseconds. */
   readonly createdAt: number;
   /** Unix milliseconds. */
@@ -31,13 +38,14 @@ export interface SessionRecord {
 
 /** Properties given when a session is created. */
 export type NewSession = Pick<SessionRecord, "agentType" | "name" | "projectId" | "metadata" | "cwd" | "createdBy"> &
-  Partial<Pick<SessionRecord, "repository">>;
+  Partial<Pick<SessionRecord, "repository" | "credentialScope">>;
 
 /** Creates the record of a new session. */
 export function newRecord(id: string, session: NewSession, now: number): SessionRecord {
   return {
     id,
     repository: null,
+    credentialScope: "shared",
     ...session,
     archived: false,
     createdAt: now,
@@ -70,6 +78,7 @@ export function toSession(record: SessionRecord): Session {
     usage: { inputTokens: record.inputTokens, outputTokens: record.outputTokens, cost: record.cost },
     ...(record.cwd === null ? {} : { cwd: record.cwd }),
     ...(record.repository === null ? {} : { repository: record.repository }),
+    ...(record.credentialScope === "personal" ? { isPersonal: true } : {}),
   };
 }
 

@@ -16,6 +16,7 @@ import type { SessionDriver } from "./agent/session-driver.ts";
 import { TurnHosts } from "./agent/turn-hosts.ts";
 import { AgentControl } from "./agent-control.ts";
 import type { AttachmentStore } from "./attached-media.ts";
+import { CredentialScopeGuard } from "./credential-scope.ts";
 import { EffectRunner } from "./effect-runner.ts";
 import type { FormerAgent } from "./hosting/agent-hosts.ts";
 import { type ContinuedTurn, continuedState, passOn } from "./hosting/continue-session.ts";
@@ -26,7 +27,7 @@ import { SessionLoop, type SessionLoopOptions } from "./session-loop.ts";
 import { SessionNaming } from "./session-naming.ts";
 import { sessionNotFound } from "./session-not-found.ts";
 import { SessionProjection } from "./session-projection.ts";
-import { type SessionRecord, toSession } from "./session-record.ts";
+import { type CredentialScope, type SessionRecord, toSession } from "./session-record.ts";
 import { snapshotOf } from "./state/active-turn.ts";
 import { isDown } from "./state/agent-steps.ts";
 import type { OpenTurn, ReadTurn } from "./state/open-turn.ts";
@@ -64,6 +65,7 @@ export interface SessionRuntimeOptions {
   /** Called when a turn has joined the queue. `sender` knows it already. */
   onQueued: (turn: QueuedTurn, position: number, sender: Subscriber | null) => void;
   attachments: AttachmentStore;
+  storeScope: (scope: CredentialScope) => Promise<unknown>;
   now: () => number;
 }
 
@@ -75,6 +77,7 @@ export class SessionRuntime {
   readonly turn: TurnControl;
   readonly agent: AgentControl;
   readonly naming: SessionNaming;
+  readonly scope: CredentialScopeGuard;
   /** The settings that the agent reported last, for clients. */
   readonly lastSettings: LastSettings;
   /** Number of requests that have found the session and may still change it. It stays in memory, and with this gateway, meanwhile. */
@@ -118,6 +121,7 @@ export class SessionRuntime {
       now: options.now,
     });
     this.naming = new SessionNaming(options.record, hadTurns);
+    this.scope = new CredentialScopeGuard(options.record, options.storeScope);
     this.turn = new TurnControl(this.#loop, options.log, this.#hosts);
     for (const { turnId } of queued) this.#hosts.open(turnId);
     this.queue = new TurnQueue({

@@ -32,6 +32,7 @@ const RECORD: Columns<SessionRecord> = {
   cwd: "cwd",
   repository: json("repository"),
   createdBy: "created_by",
+  credentialScope: "credential_scope",
   createdAt: "created_at",
   updatedAt: "updated_at",
   version: "version",
@@ -155,7 +156,10 @@ export function updateSession(id: string, change: SessionChange, now: number): S
 }
 
 /** Returns the statement that stores fields that the gateway maintains. The version stays. */
-export function setSessionFields(id: string, fields: Partial<Pick<StoredSession, "repository" | "isCopying" | "copiedSeq">>): Statement {
+export function setSessionFields(
+  id: string,
+  fields: Partial<Pick<StoredSession, "repository" | "credentialScope" | "isCopying" | "copiedSeq">>,
+): Statement {
   const { assignments, values } = toSql(COLUMNS, fields);
   return { sql: `UPDATE sessions SET ${assignments} WHERE id = ?`, params: [...values, id] };
 }

@@ -1,17 +1,19 @@
 import { AgentsOperations } from "../agents/agents-operations.ts";
 import { clusterStates } from "../agents/sandbox/policy/cluster-states.ts";
 import type { Module, ModuleContext } from "../core/modules/module.ts";
-import type { Member } from "../core/request/membership.ts";
+import type { Member, Membership } from "../core/request/membership.ts";
 import { FilesService } from "../files/workspace/files-service.ts";
 import { SessionFilesOperations } from "../files/workspace/session-files-operations.ts";
 import { ActivityOperations } from "./activity-operations.ts";
 import { ActivityService } from "./activity-service.ts";
 import { AgentChecks } from "./agent/agent-checks.ts";
-import { AgentSignIns } from "./agent/agent-sign-ins.ts";
+import { AgentSignIns, type SignInKeeper } from "./agent/agent-sign-ins.ts";
 import { AgentSignInsOperations } from "./agent/agent-sign-ins-operations.ts";
 import { CopyRemover } from "./agent/copy-remover.ts";
 import { OfferedSettings } from "./agent/offered-settings.ts";
+import { runSignIn } from "./agent/run-sign-in.ts";
 import { SessionHomes } from "./agent/session-homes.ts";
+import { initialScope, type PersonalLookup } from "./credential-scope.ts";
 import { EventStreams } from "./event-streams.ts";
 import { HistoryService } from "./history/history-service.ts";
 import { AgentMcpServersOperations, SessionMcpServersOperations } from "./mcp/mcp-operations.ts";
@@ -50,13 +52,15 @@ export interface SessionsModuleOptions {
     /** Resolves with null if the tenant has no such credential. */
     read(tenantId: string, name: string): Promise<object | null>;
   };
+  readonly personal: PersonalLookup;
+  readonly signInKeeper: SignInKeeper;
 }
 
 /** Serves sessions with their turns, history and files, and the list of agents. */
 export function sessionsModule(
-  { storage, platform, gateways, config, secrets, log, now }: ModuleContext,
+  { storage, gateways, config, secrets, log, now }: ModuleContext,
   parts: SessionParts,
-  { developerTenant, people, settings, integrations, credentials }: SessionsModuleOptions,
+  { developerTenant, people, settings, integrations, credentials, personal, signInKeeper }: SessionsModuleOptions,
 ) {
   const { catalogue, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
   const { layout } = storage;
@@ -67,6 +71,9 @@ export function sessionsModule(
   const mcpServers = new McpServers({ storage, store: new McpServerStore(storage, secrets), catalogue, networks: config.webhookNetworks });
   provisions.add(mcpServers.provide);
   provisions.add(homes.provide);
+  const scopeOf = initialScope(personal, catalogue);
+  const summaryFor = async (caller: Pick<Membership, "tenantId" | "userId" | "key">, agentType: string) =>
+    caller.key === null ? personal.summary(caller, agentType) : null;
   const sessions = new SessionsService({
     storage,
     sessions: directory,
@@ -74,8 +81,11 @@ export function sessionsModule(
     catalogue,
     broadcaster,
     activity,
-    titleFor: (tenantId, agentType, turn, signal) =>
-      catalogue.titleFor(agentType, turn, (name) => credentials.find(tenantId, name), signal),
+    titleFor: (tenantId, { agentType, createdBy: userId, credentialScope }, turn, signal) => {
+      const ofCreator = async (name: string) => (credentialScope === "shared" ? null : personal.find({ tenantId, userId }, name));
+      return catalogue.titleFor(agentType, turn, async (name) => (await ofCreator(name)) ?? credentials.find(tenantId, name), signal);
+    },
+    scopeOf,
     repositories: integrations.repositories,
     mcpServers,
     defaultsOf: settings.defaultsOf,
@@ -96,9 +106,16 @@ export function sessionsModule(
   const streams = new EventStreams(broadcaster, storage.sessionEvents);
   const files = new FilesService(storage);
   const restoring = new RestoreService({ storage, files, copies, logger: log });
-  const forker = new SessionForker({ storage, directory, sessions, history, mcpServers });
-  const signIns = new AgentSignIns({ catalogue, layout, gateways, now });
-  const offered = new OfferedSettings({ catalogue, checks, release: (sessionId) => podium?.records.releaseSession(sessionId), now });
+  const forker = new SessionForker({ storage, directory, sessions, history, mcpServers, scopeOf });
+  const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, layout, log };
+  const signIns = new AgentSignIns({ catalogue, run: (signIn) => runSignIn(forSignIns, signIn), keeper: signInKeeper, gateways, now });
+  const offered = new OfferedSettings({
+    catalogue,
+    checks,
+    summaryFor,
+    release: (sessionId) => podium?.records.releaseSession(sessionId),
+    now,
+  });
   return {
     ...parts,
     sessions,
@@ -114,14 +131,17 @@ export function sessionsModule(
       sessionMcpServers: new SessionMcpServersOperations(mcpServers),
       agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogue),
       sessionFiles: new SessionFilesOperations(files),
-      agentSignIns: new AgentSignInsOperations({ signIns, platform, now }),
+      agentSignIns: new AgentSignInsOperations(signIns, { isPersonal: false }),
+      personalSignIns: new AgentSignInsOperations(signIns, { isPersonal: true }),
       agents: new AgentsOperations({
         catalogue,
         check: (agentType, caller) => offered.check(agentType, caller),
         settings: (agentType, caller) => offered.read(agentType, caller),
         sandboxes: clusterStates(gateways, parts.sandboxPolicy),
-        // Without the configuration store, nothing is known to be missing.
-        hasCredential: async (tenantId, name) => (await credentials.read(tenantId, name).catch(() => undefined)) !== null,
+        hasCredential: async (caller, agentType, name) =>
+          (await summaryFor(caller, agentType))?.replaced.includes(name) ||
+          // Without the configuration store, nothing is known to be missing.
+          (await credentials.read(caller.tenantId, name).catch(() => undefined)) !== null,
       }),
     },
     messages: { sessions, activity: new ActivityService(activity), turns, settings: new SettingsService(), history, files, restoring },

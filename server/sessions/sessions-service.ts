@@ -31,6 +31,7 @@ import { SerialQueue } from "../core/util/serial-queue.ts";
 import type { ActivityFeed } from "./activity/activity-feed.ts";
 import type { CopyRemover } from "./agent/copy-remover.ts";
 import { changeEntry, creationEntry } from "./audited-session.ts";
+import type { InitialScope } from "./credential-scope.ts";
 import { readFirstPrompt } from "./history/history.ts";
 import { upToDateQuery } from "./history/session-query.ts";
 import { initialSettingsEvents } from "./initial-settings.ts";
@@ -58,10 +59,11 @@ export interface SessionsServiceOptions {
   broadcaster: Broadcaster;
   activity: Pick<ActivityFeed, "changed" | "deleted">;
   /** Asks a model to name a session after its first turn. Returns null if there is no model. */
-  titleFor: (tenantId: string, agentType: string, turn: FirstTurn, signal: AbortSignal) => Promise<string | null>;
+  titleFor: (tenantId: string, session: SessionRecord, turn: FirstTurn, signal: AbortSignal) => Promise<string | null>;
   /** Releases all credits reserved for a session. */
   releaseCredits: (tenantId: string, sessionId: string) => Promise<void>;
   repositories: SessionRepositories;
+  scopeOf: InitialScope;
   mcpServers: Pick<McpServers, "forNewSession">;
   /** Returns the defaults of a project for its sessions. @throws GatewayError CONFIG_UNAVAILABLE */
   defaultsOf: (tenantId: string, projectId: string) => Promise<SessionDefaults>;
@@ -116,7 +118,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const repository = reference == null ? null : await repositories.find(tenantId, reference);
     const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given.mcpServers);
     const about = { name, projectId: projectId ?? null, metadata: metadata ?? {}, cwd: cwd ?? null };
-    const session = { agentType, repository, ...about, createdBy: userId };
+    const session = { agentType, repository, ...about, createdBy: userId, credentialScope: await this.#options.scopeOf(call, agentType) };
     const withServers: AlsoStore = (record) => [...storeServers(record.id), ...also(record)];
     const runtime = await this.#create(call, session, initialSettingsEvents({ agentType, settings, userId }, defaults), withServers);
     return { session: await this.announceCreation(call, runtime) };
@@ -183,7 +185,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     if (answer === null || !session.naming.isNamedByPrompt) return;
     session.runningRequests++;
     try {
-      const written = await titleFor(tenantId, session.record.agentType, { prompt, answer }, AbortSignal.timeout(TITLE_MS));
+      const written = await titleFor(tenantId, session.record, { prompt, answer }, AbortSignal.timeout(TITLE_MS));
       const name = titleOf(written?.trim().replace(/^["'“„«]+|["'”“».]+$/g, "") ?? "");
       if (name === null || !session.naming.isNamedByPrompt) return;
       if (await this.#setName(name, session, tenantId)) activity.changed(tenantId, session);

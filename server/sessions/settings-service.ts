@@ -11,11 +11,13 @@ const SETTING_NAME = /^(?:mode(?!s$)|option|setting)/i;
 /** Changes the modes and options of agents. */
 export class SettingsService implements SettingsHandlers<SessionCall> {
   async setMode({ type, sessionId, modeId }: SetModeReceived, call: SessionCall) {
+    await call.session.scope.admit(call);
     await call.session.agent.setMode(modeId, call.membership.userId);
     return { messageType: type, sessionId };
   }
 
   async setOption({ type, sessionId, optionId, value }: SetOptionReceived, call: SessionCall) {
+    await call.session.scope.admit(call);
     await call.session.agent.setOption(optionId, value, call.membership.userId);
     return { messageType: type, sessionId };
   }
@@ -31,6 +33,7 @@ export class SessionSettingsOperations implements rest.SessionSettingsOperations
   async update({ body }: rest.SessionSettingsUpdateInput, call: SessionCall) {
     const { reset, ...values } = body;
     checkSettingFields(Object.fromEntries(Object.entries(values).filter(([name]) => SETTING_NAME.test(name))), "");
+    await call.session.scope.admit(call);
     if (reset) await resetSettings(call.session, call.membership.userId, values.modeId);
     await call.session.agent.changeSettings(values, call.membership.userId);
     return this.read({ sessionId: call.session.record.id }, call);

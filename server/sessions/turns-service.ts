@@ -26,6 +26,7 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
   async runTurn(message: RunTurnReceived, call: SessionCall, keep?: KeepAnswer<AcceptedReply>) {
     const { sessionId } = message;
     rejectArchived(call);
+    await call.session.scope.admit(call);
     const { tenantId, userId } = call.membership;
     const { turnId, duplicate, queued, position, begin } = await call.session.accept(message, userId, call.connection, keep);
     call.afterReply(begin);
@@ -42,6 +43,7 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
   }
 
   async changeQueuedTurn({ type, sessionId, turnId, text, position }: ChangeQueuedTurnReceived, call: SessionCall) {
+    await call.session.scope.admit(call);
     const moved = await call.session.queue.change(turnId, omitUndefined({ text, position }), call.membership.userId);
     // The turn may have started while the change was being committed.
     return { messageType: type, sessionId, turnId, ...(moved === 0 ? {} : { queued: true, position: moved }) };
@@ -60,6 +62,7 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
 
   /** @param keep see `stopTurn` */
   async steer({ type, sessionId, content }: SteerReceived, call: SessionCall, keep?: KeepAnswer<string>) {
+    await call.session.scope.admit(call);
     const turnId = await call.session.turn.steer(content, call.membership.userId, keep);
     return { messageType: type, sessionId, turnId };
   }
@@ -70,6 +73,7 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
     call: SessionCall,
     keep?: KeepAnswer<string>,
   ) {
+    await call.session.scope.admit(call);
     const answer = { dismissed, ...(answers === undefined ? {} : { answers }), ...(optionId === undefined ? {} : { optionId }) };
     await call.session.turn.answer(requestId, answer, call.membership.userId, keep);
     return { messageType: type, sessionId };

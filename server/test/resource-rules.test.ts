@@ -32,7 +32,7 @@ const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
     ...["runTurn", "stop", "steer", "answer", "rewind", "restoreFile"].map((name) => `Sessions.${name}`),
     ...["SessionQueue.update", "SessionQueue.withdraw", "SessionSettings.update"],
   ],
-  "The start of a sign-in is recorded.": ["AgentSignIns.sendCode", "AgentSignIns.cancel"],
+  "The start of a sign-in is recorded.": ["AgentSignIns", "PersonalSignIns"].flatMap((name) => [`${name}.sendCode`, `${name}.cancel`]),
   "Sends a message, and changes no resource.": ["Notifications.test", "Webhooks.redeliver"],
   "Has nothing to do in the fixture: no dead job, no old key, no new member.": [
     "Jobs.retryAll",

@@ -367,6 +367,9 @@ model Agent {
   /** Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine. */
   sandbox?: AgentSandbox;
 
-  /** Requirement that the agent lacks, for example a key. Absent if nothing is known to be missing. */
+  /** Names of the personal credentials that the agent uses if a member stores them. Absent if there are none. */
+  personalCredentials?: string[];
+
+  /** Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing. */
   problem?: string;
 }

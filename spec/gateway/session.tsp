@@ -212,4 +212,10 @@ model Session {
 
   /** Repository in the workspace. Absent if the session began without one. */
   repository?: SessionRepository;
+
+  /**
+   * True once the session has used a personal key or sign-in of its creator; absent before. Requests that direct its agent then fail with
+   * `FORBIDDEN` for other members, API keys and automations. They can still read, stop, fork, archive and delete it.
+   */
+  isPersonal?: boolean;
 }

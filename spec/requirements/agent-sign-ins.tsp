@@ -5,6 +5,6 @@ namespace Diminuendo;
 /** Sign-ins of agent programs. */
 @requirements("rest-v2")
 enum AgentSignInRules {
-  /** Only operators can start, read, answer and cancel the sign-in of an agent. */
+  /** Only operators can start, read, answer and cancel the sign-in of an agent for all tenants. */
   `REST-AGENT-SIGN-IN-1`,
 }

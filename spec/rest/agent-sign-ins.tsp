@@ -66,7 +66,7 @@ model AgentSignInCode {
   code: string;
 }
 
-/** Sign-ins of agent programs. An agent stores its sign-in in its home folder, which all tenants share, so only operators may sign it in. */
+/** Sign-ins of agent programs for all tenants. Sessions use them unless their tenant or their creator has a key or sign-in. */
 @route("/api/v1/agent-sign-ins")
 @tag("Agents")
 interface AgentSignIns {

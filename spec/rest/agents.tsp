@@ -39,7 +39,7 @@ interface Agents {
 
   /**
    * Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
-   * tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
+   * caller, else the tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
    */
   @get
   @route("/{agentType}/settings")
@@ -49,8 +49,8 @@ interface Agents {
   settings(@path agentType: AgentType): AgentSettings | Problem;
 
   /**
-   * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the tenant. The
-   * provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
+   * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the caller, else the
+   * tenant. The provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
    */
   @post
   @route("/{agentType}/check")

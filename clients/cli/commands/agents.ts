@@ -5,12 +5,16 @@ import { followSignIn } from "../agent-sign-in.ts";
 import { collect } from "../collect.ts";
 import { CommandError, command } from "../command.ts";
 import { EXIT } from "../exit-codes.ts";
-import { print } from "../output.ts";
+import { listing, print } from "../output.ts";
 import { settingsTable } from "../settings-table.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
 
 const MESSAGE_LENGTH = 500;
+
+const PERSONAL = {
+  personal: { type: "boolean", about: "for the sessions that you create (default: for all tenants, as an operator)" },
+} as const;
 
 function resultText({ ready, message, account }: AgentCheck): string {
   const detail = message ?? (account === undefined ? undefined : accountText(account));
@@ -40,18 +44,41 @@ export const COMMANDS = [
   }),
   command({
     name: "agents sign-in",
-    about: "sign an agent in at its provider, for all tenants (operators)",
+    about: "sign an agent in at its provider, for your own sessions or for all tenants",
     details:
       "Shows the link or the device code of the agent's program, and reads a code from standard input if the agent needs one. Ctrl-C cancels.",
-    example: "diminuendo agents sign-in codex",
+    example: "diminuendo agents sign-in codex --personal",
     arguments: [{ name: "AGENT" }],
-    options: { method: { type: "string", value: "ID", about: "sign-in method; by default the agent's first" }, ...COMMON },
-    async run({ args: [agentType], options: { method }, rest }) {
-      const { body } = await rest.agentSignIns.start({ body: { agentType, ...(method === undefined ? {} : { methodId: method }) } });
-      const signIn = await followSignIn(rest, body);
+    options: { method: { type: "string", value: "ID", about: "sign-in method; by default the agent's first" }, ...PERSONAL, ...COMMON },
+    async run({ args: [agentType], options: { method, personal }, rest }) {
+      const signIns = personal ? rest.personalSignIns : rest.agentSignIns;
+      const { body } = await signIns.start({ body: { agentType, ...(method === undefined ? {} : { methodId: method }) } });
+      const signIn = await followSignIn(signIns, body);
       if (signIn.status === "failed") throw new CommandError(oneLine(signIn.message ?? "The sign-in failed.", MESSAGE_LENGTH));
       if (signIn.status !== "complete") return { json: signIn, note: "The sign-in was cancelled.", exitCode: EXIT.interrupted };
       return { json: signIn, note: `Signed in. Test the agent with: diminuendo agents check ${agentType}` };
+    },
+  }),
+  command({
+    name: "agents sign-ins",
+    about: "list the agents that are signed in",
+    example: "diminuendo agents sign-ins --personal",
+    options: { ...PERSONAL, ...COMMON },
+    async run({ options: { personal }, rest }) {
+      const found = await collect((personal ? rest.personalSignedInAgents : rest.signedInAgents).list());
+      const none = `No agent is signed in. Sign one in with: diminuendo agents sign-in AGENT${personal ? " --personal" : ""}`;
+      return listing(found, ["AGENT", "SIGNED IN"], ({ agentType, signedInAt }) => [agentType, signedInAt.slice(0, 10)], none);
+    },
+  }),
+  command({
+    name: "agents sign-out",
+    about: "delete the sign-in of an agent",
+    example: "diminuendo agents sign-out codex --personal",
+    arguments: [{ name: "AGENT" }],
+    options: { ...PERSONAL, ...COMMON },
+    async run({ args: [agentType], options: { personal }, rest }) {
+      await (personal ? rest.personalSignedInAgents : rest.signedInAgents).delete({ agentType });
+      return { json: { agentType, deleted: true }, note: "Signed out. To revoke the sign-in, use your account at the provider." };
     },
   }),
   command({

@@ -1,4 +1,4 @@
-import type { Credential } from "#sdk";
+import type { Credential, RestClient } from "#sdk";
 import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { EXIT } from "../exit-codes.ts";
@@ -10,19 +10,24 @@ import { oneLine } from "../style.ts";
 const NAME_LENGTH = 100;
 const TEXT_LENGTH = 1000;
 
+const OPTIONS = {
+  personal: { type: "boolean", about: "your own, for the sessions that you create (default: the tenant's)" },
+  ...COMMON,
+} as const;
+
 export const COMMANDS = [
   command({
     name: "credentials list",
     about: "list the credentials for agents, without their values",
     example: "diminuendo credentials list",
-    options: COMMON,
-    async run({ rest }) {
-      const found = await collect(rest.credentials.list());
+    options: OPTIONS,
+    async run({ options, rest }) {
+      const found = await collect(resourceOf(rest, options).list());
       return listing(
         found,
         ["NAME", "USED BY", "LAST USED", "CHANGED", "BY"],
         rowOf,
-        "No credentials. Store one with: diminuendo credentials set",
+        `No credentials. Store one with: diminuendo credentials set${options.personal ? " --personal" : ""}`,
       );
     },
   }),
@@ -31,10 +36,12 @@ export const COMMANDS = [
     about: "store a credential, whose value is asked for or read from standard input",
     example: "diminuendo credentials set GITLAB_TOKEN",
     arguments: [{ name: "NAME" }],
-    options: COMMON,
-    async run({ args: [name], rest }) {
+    options: OPTIONS,
+    async run({ args: [name], options, rest }) {
       const value = await readSecret(`Value of ${oneLine(name, NAME_LENGTH)} (not shown): `);
-      const { body } = await rest.credentials.write({ name, body: { value } });
+      const { body } = await resourceOf(rest, options).write({ name, body: { value } });
+      if (options.personal && body.usedBy.length === 0)
+        return { json: body, note: `Stored ${oneLine(name, NAME_LENGTH)}, but no agent uses this name.` };
       return { json: body, note: `Stored ${oneLine(name, NAME_LENGTH)}. Agents receive it with their next start.` };
     },
   }),
@@ -43,9 +50,9 @@ export const COMMANDS = [
     about: "delete a credential",
     example: "diminuendo credentials remove GITLAB_TOKEN",
     arguments: [{ name: "NAME" }],
-    options: COMMON,
-    async run({ args: [name], rest }) {
-      await rest.credentials.delete({ name });
+    options: OPTIONS,
+    async run({ args: [name], options, rest }) {
+      await resourceOf(rest, options).delete({ name });
       return {
         json: { name, deleted: true },
         note: `Deleted ${oneLine(name, NAME_LENGTH)}. Running agents keep its value until they end.`,
@@ -71,6 +78,10 @@ export const COMMANDS = [
     },
   }),
 ];
+
+function resourceOf(rest: RestClient, { personal }: { personal?: boolean | undefined }) {
+  return personal ? rest.personalCredentials : rest.credentials;
+}
 
 function rowOf({ name, usedBy, lastUsedAt = "never", updatedAt, updatedBy }: Credential): string[] {
   const day = (time: string) => time.slice(0, 10);

@@ -8,9 +8,12 @@ import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { openConsole } from "./console-page.ts";
 
-test("an operator signs an agent in, and the session whose turn has failed continues", async () => {
+test("a session whose turn has failed continues with a sign-in for everybody, and then with a personal key", async () => {
   const agentsFile = join(await temporaryFolder(), "agents.json");
-  await writeFile(agentsFile, JSON.stringify({ coder: { ...(await signInAgentEntry()), title: "Coder", default: true } }));
+  await writeFile(
+    agentsFile,
+    JSON.stringify({ coder: { ...signInAgentEntry(), passEnv: ["OPENAI_API_KEY"], title: "Coder", default: true } }),
+  );
   const gateway = await GatewayProcess.start({ AGENTS_FILE: agentsFile });
   const { page } = await openConsole(await useBrowser(), gateway.url);
   await page.getByRole("option", { name: "Coder" }).waitFor({ state: "attached" });
@@ -20,9 +23,20 @@ test("an operator signs an agent in, and the session whose turn has failed conti
   await page.getByText("The agent has no key and is not signed in.").first().waitFor();
   await page.getByText("Not signed in", { exact: true }).filter({ visible: true }).waitFor();
   const session = page.url();
+  await page.getByRole("link", { name: "Use your own key or sign-in" }).click();
+  await page.getByRole("button", { name: "Sign in to Coder" }).click();
+  await page.getByLabel("Code from that page").fill("right-own");
+  await page.getByRole("button", { name: "Send code" }).click();
+  await page.getByText("Signed in.").waitFor();
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Sign out of Coder" }).waitFor();
+  expect(await findingsInBothThemes(page)).toEqual([]);
+  await page.getByRole("button", { name: "Sign out of Coder" }).click();
+  await page.getByRole("button", { name: "Sign out", exact: true }).click();
+  await page.getByRole("button", { name: "Sign in to Coder" }).waitFor();
 
   await page.goto(`${gateway.url}/settings/agents`);
-  await page.getByRole("button", { name: "Sign in Coder" }).click();
+  await page.getByRole("button", { name: "Sign in for everybody: Coder" }).click();
   const link = page.getByRole("link", { name: "Open the sign-in page at provider.example" });
   expect(await link.getAttribute("href")).toBe("https://provider.example/authorize?state=1");
   await page.getByLabel("Code from that page").fill("right-code");
@@ -34,4 +48,15 @@ test("an operator signs an agent in, and the session whose turn has failed conti
   await page.locator(".composer textarea").fill("Again");
   await page.locator(".composer textarea").press("Enter");
   await page.getByText("Signed in as ada@example.com (Pro)").waitFor({ state: "attached" });
+  await page.getByText("right-code").first().waitFor();
+
+  await page.goto(`${gateway.url}/settings/my-keys`);
+  await page.getByRole("button", { name: "Add OPENAI_API_KEY" }).click();
+  await page.getByLabel("Value").fill("personal-key-own");
+  await page.getByRole("button", { name: "Save" }).click();
+  await page.getByRole("button", { name: "Replace OPENAI_API_KEY" }).waitFor();
+  await page.goto(session);
+  await page.locator(".composer textarea").fill("Once more");
+  await page.locator(".composer textarea").press("Enter");
+  await page.getByText("key: own").first().waitFor();
 });

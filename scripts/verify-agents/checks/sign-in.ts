@@ -26,14 +26,26 @@ export const SIGN_IN_CHECKS: Checks = {
     assert(session.settings.account?.signedIn, "No sign-in state is reported.");
   },
 
-  async "shows a link for signing in"(_, { agent: agentType, rest: { agentSignIns } }) {
-    let { body } = await agentSignIns.start({ body: { agentType } });
+  async "shows a link for signing in"(_, { agent: agentType, rest, model }) {
+    const { personalSignIns: signIns } = rest;
+    let { body } = await signIns.start({ body: { agentType } });
     const signInId = body.id;
-    while (body.status === "starting" || (body.status === "waiting" && !body.needsCode && !body.message?.includes(DEVICE_CODE))) {
-      await delay(POLL_MS);
-      ({ body } = await agentSignIns.read({ signInId }));
-    }
+    const waitWhile = async (condition: () => boolean) => {
+      while (condition()) {
+        await delay(POLL_MS);
+        ({ body } = await signIns.read({ signInId }));
+      }
+    };
+    await waitWhile(
+      () => body.status === "starting" || (body.status === "waiting" && !body.needsCode && !body.message?.includes(DEVICE_CODE)),
+    );
     assert(body.url !== undefined, body.message);
-    assert.equal((await agentSignIns.cancel({ signInId })).body.status, "cancelled");
+    // The scripted model can complete only a sign-in by a device code.
+    if (body.needsCode) return assert.equal((await signIns.cancel({ signInId })).body.status, "cancelled");
+    model.isCodeEntered = true;
+    await waitWhile(() => body.status === "waiting");
+    model.isCodeEntered = false;
+    assert.equal(body.status, "complete", body.message);
+    await rest.personalSignedInAgents.delete({ agentType });
   },
 };

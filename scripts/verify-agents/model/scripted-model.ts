@@ -19,9 +19,12 @@ const SIDE_JSON = { reasoning: "-", model_choice: "flash", complexity_reasoning:
 /** Side requests are free. Agents send them in the background, so their cost would be added to any of the next turns. */
 const SIDE_USAGE: Usage = { input: 0, cached: 0, written: 0, output: 0 };
 
-/** The code that Codex receives for a sign-in. Nobody ever enters it. */
+/** The code that Codex receives for a sign-in. */
 export const DEVICE_CODE = "ABCD-1234";
 const DEVICE_SIGN_IN = { device_auth_id: "device", user_code: DEVICE_CODE, interval: "1" };
+const DEVICE_APPROVAL = { authorization_code: "code", code_challenge: "challenge", code_verifier: "verifier" };
+const CLAIMS = { email: "ada@example.com", "https://api.openai.com/auth": { chatgpt_plan_type: "plus", chatgpt_account_id: "account" } };
+const ID_TOKEN = [{ alg: "none" }, CLAIMS, {}].map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
 
 /** The model's answer to one request. */
 export type Step =
@@ -45,6 +48,8 @@ export interface ModelRequest {
  * and tool calls without results.
  */
 export class ScriptedModel {
+  /** Whether somebody has entered `DEVICE_CODE`. */
+  isCodeEntered = false;
   readonly requests: ModelRequest[] = [];
   readonly #scripts: Step[][] = [];
   readonly #server = createServer((request, response) => {
@@ -88,6 +93,9 @@ export class ScriptedModel {
     const [path = ""] = (request.url ?? "").split("?");
     const body = await text(request);
     if (path.endsWith("/deviceauth/usercode")) return sendJson(response, 200, DEVICE_SIGN_IN);
+    if (path.endsWith("/deviceauth/token") && this.isCodeEntered) return sendJson(response, 200, DEVICE_APPROVAL);
+    if (path === "/oauth/token")
+      return sendJson(response, 200, { id_token: ID_TOKEN, access_token: API_KEY, refresh_token: "refresh-token" });
     const api = APIS.find((candidate) => candidate.path.test(path));
     if (api === undefined || request.method !== "POST") return sendError(response, 404, "Not found.");
     if (this.#rejectsKeys || api.keyOf(request.headers) !== API_KEY) return sendError(response, 401, "Invalid API key.");

@@ -22,7 +22,7 @@ export function keyRemedy(entry: AcpAgent, { isSignedOut, canSignIn, offered }: 
     ...named(entry.passEnv).flatMap((name) => (unset.includes(name) ? [] : [`the gateway's variable ${name}`])),
     ...named(Object.keys(entry.env ?? {})).map((name) => `${name} in its catalogue entry`),
   ];
-  const signIn = canSignIn ? "have an operator run `diminuendo agents sign-in`" : "sign in with the agent's own program";
+  const signIn = canSignIn ? "sign in with `diminuendo agents sign-in --personal`" : "sign in with the agent's own program";
   const methods = offered.length === 0 ? "" : ` It may need authMethod in its catalogue entry. It offers: ${offered.join(", ")}.`;
   if (sources.length > 0) {
     const cause = isSignedOut || offered.length > 0 ? "The agent is not signed in." : "The agent's provider rejects its key.";

@@ -5,11 +5,16 @@ import { AgentError, type AgentRuntime } from "./agent-runtime.ts";
 /** The fields of a sign-in that have changed. */
 export type SignInProgress = Partial<Pick<AgentSignIn, "methods" | "methodId" | "url" | "message" | "needsCode">>;
 
+/** Contents of the files in which an agent keeps its sign-in, by their paths in its home folder. */
+export type SignInFiles = ReadonlyMap<string, Uint8Array>;
+
 /** Environment of an agent's sign-in. */
 export interface SignInContext {
   /** The requested method; undefined for the default. */
   readonly methodId: string | undefined;
   readonly sandbox: Sandbox;
+  /** Variables that replace those of the entry. `HOME` is the folder from which the sign-in is taken. */
+  readonly environment: Readonly<Record<string, string>>;
   /** An empty working directory. */
   readonly workspace: string;
   /** Aborted if the sign-in is cancelled or times out. */

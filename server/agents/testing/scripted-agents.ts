@@ -1,3 +1,4 @@
+import { writeFile } from "node:fs/promises";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import { AgentCatalogue } from "../catalogue.ts";
 import type { DrivenAgent } from "../driven-agent.ts";
@@ -28,9 +29,10 @@ export interface ScriptedTurn {
 }
 
 /** Waits for a code, and accepts any. */
-async function signIn({ report, readCodes, signal }: SignInContext): Promise<void> {
+async function signIn({ report, readCodes, signal, environment }: SignInContext): Promise<void> {
   report({ url: "https://example.com/sign-in", needsCode: true });
   await untilAborted(new Promise(readCodes), signal);
+  await writeFile(`${environment["HOME"]}/token`, "scripted-token");
 }
 
 /** Provides the agent type `scripted`, whose agents are controlled by a test. */

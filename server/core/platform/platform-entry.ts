@@ -8,6 +8,8 @@ interface PlatformJournalData {
   "account.recovery_created": Readonly<Record<string, never>>;
   "account.unlinked": Readonly<Record<string, never>>;
   "agent.sign_in_started": Readonly<Record<string, never>>;
+  "agent.signed_in": Readonly<Record<string, never>>;
+  "agent.signed_out": Readonly<Record<string, never>>;
   "cluster.restored": Readonly<Record<string, never>>;
   "flags.changed": { readonly names: readonly string[] };
   "gateway.drain_requested": { readonly name: string };

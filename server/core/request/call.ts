@@ -57,6 +57,8 @@ export interface CallContext<Session, Connection> {
   http: HttpContext | null;
   /** Absent for a call without an `Idempotency-Key`. */
   idempotent?: IdempotentCall;
+  /** True if the gateway acts for the member, as in an automation. */
+  isAutomatic?: true;
   /** IP address of the client; null if another service has sent the request for somebody. */
   address: string | null;
   /** ID by which the log identifies the request, or the connection of a message. */
@@ -78,7 +80,7 @@ export class Call<Session = SessionRef, Connection = unknown> {
   static forMember<Session, Connection>(
     context: Pick<CallContext<Session, Connection>, "membership" | "session" | "correlationId" | "log">,
   ): Call<Session, Connection> {
-    return new Call<Session, Connection>({ ...context, connection: null, http: null, address: null });
+    return new Call<Session, Connection>({ ...context, connection: null, http: null, address: null, isAutomatic: true });
   }
 
   constructor(context: CallContext<Session, Connection>) {
@@ -93,6 +95,11 @@ export class Call<Session = SessionRef, Connection = unknown> {
   get membership(): Membership {
     if (this.#context.membership === null) throw new Error("The call is not authenticated.");
     return this.#context.membership;
+  }
+
+  /** Whether the gateway acts for the member, as in an automation. */
+  get isAutomatic(): boolean {
+    return this.#context.isAutomatic === true;
   }
 
   get session(): Session {

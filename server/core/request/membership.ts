@@ -58,6 +58,9 @@ export interface Membership {
   may(permission: Permission): boolean;
 }
 
+/** A user in a tenant. */
+export type Person = Pick<Membership, "tenantId" | "userId">;
+
 /** A member of a tenant. All connections of the user share one object, so that a new role applies at once. */
 export class Member implements Membership {
   readonly userId: string;

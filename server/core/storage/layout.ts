@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { join } from "node:path";
 
 /** The data folder; for a gateway of a cluster, the folder of its databases and the folder that all gateways share. */
@@ -127,6 +128,16 @@ export class Layout {
 
   tenantCaches(tenantId: string): string {
     return join(this.caches, tenantId);
+  }
+
+  /** Folder with the sign-ins of agents that are for all tenants. */
+  get signIns(): string {
+    return join(this.files, "sign-ins");
+  }
+
+  /** Folder with the sign-ins of a member. It is named by a hash, because a user ID can be any text. */
+  personalSignIns(tenantId: string, userId: string): string {
+    return join(this.tenantFiles(tenantId), "sign-ins", createHash("sha256").update(userId).digest("hex").slice(0, 32));
   }
 
   get sessions(): string {

@@ -1,5 +1,6 @@
 import { UNCHARGED_TURN_TABLES } from "../../billing/uncharged-turns-migration.ts";
 import { AUTOMATION_TABLES } from "../../features/automations/automations-migration.ts";
+import { PERSONAL_CREDENTIAL_TABLES } from "../../features/credentials/personal-migration.ts";
 import { TRANSFER_TABLES } from "../../features/import-export/transfers-migration.ts";
 import { NOTIFICATION_TABLES } from "../../features/notifications/notifications-migration.ts";
 import { ROOM_AGENT_TABLES } from "../../features/rooms/agents/room-agents-migration.ts";
@@ -398,6 +399,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   UNCHARGED_TURN_TABLES,
   LOOKUP_TABLES,
   [MCP_SERVER_TABLES, CACHE_WRITE_COLUMN].join("\n"),
+  PERSONAL_CREDENTIAL_TABLES,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

@@ -1,23 +1,45 @@
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { hasModelKey } from "../../agents/home/home-plan.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { headerSecrets } from "../../agents/secret-variables.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
-import type { ProvisionSource } from "../../sessions/agent/provisions.ts";
+import type { ProvisionSource, StartingSession } from "../../sessions/agent/provisions.ts";
 import type { Credentials } from "./credentials.ts";
+import type { PersonalCredentials } from "./personal-credentials.ts";
+import type { PersonalSecrets } from "./personal-secrets.ts";
+import { signInSecrets } from "./sign-in-secrets.ts";
+import type { SignInStore } from "./sign-in-store.ts";
 
-/** Creates the source of the credentials that an agent receives when it starts. */
-export function agentCredentials(
-  credentials: Pick<Credentials, "find">,
-  catalogue: Pick<AgentCatalogue, "credentials" | "apiKey" | "headerCredentials" | "secrets">,
-): ProvisionSource {
-  return async ({ tenantId, session: { agentType } }) => {
-    const find = (name: string) => credentials.find(tenantId, name).catch((error: unknown) => unreadable(name, error));
+export interface AgentCredentialsOptions {
+  readonly credentials: Pick<Credentials, "find">;
+  readonly personal: Pick<PersonalCredentials, "use">;
+  readonly signIns: Pick<SignInStore, "find">;
+  /** Returns what a session uses of its creator, and makes it personal. Null if it uses nothing of theirs. */
+  readonly claim: (starting: StartingSession) => Promise<PersonalSecrets | null>;
+  readonly catalogue: Pick<AgentCatalogue, "credentials" | "apiKey" | "headerCredentials" | "secrets">;
+}
+
+/** Creates the source of the credentials and the sign-in that an agent receives: those of the session's creator, else the shared ones. */
+export function agentCredentials({ credentials, personal, signIns, claim, catalogue }: AgentCredentialsOptions): ProvisionSource {
+  return async (starting) => {
+    const { tenantId, session } = starting;
+    const { agentType } = session;
+    const own = await claim(starting);
+    const find = (name: string) => {
+      const credential = own?.credentials.find((one) => one.name === name);
+      const value = credential === undefined ? credentials.find(tenantId, name) : personal.use(tenantId, credential);
+      return value.catch((error: unknown) => unreadable(name, error));
+    };
     const keyName = catalogue.apiKey(agentType);
     const apiKey = keyName === null ? null : await find(keyName);
-    const environment: Record<string, string> = {};
-    for (const name of catalogue.credentials(agentType)) {
+    // An empty value replaces that of the entry.
+    const environment: Record<string, string> = Object.fromEntries((own?.withheld ?? []).map((name) => [name, ""]));
+    for (const name of [...catalogue.credentials(agentType), ...(own?.modelKeys ?? [])]) {
+      if (Object.hasOwn(environment, name)) continue;
       const value = await find(name);
+      // The session whose conversations the agent deletes may have had a personal one.
+      if (value === null && typeof starting.deletesIn === "object") continue;
       if (value === null) throw unavailable(`The agent needs the credential ${name}, which does not exist. Store it, and try again.`);
       environment[name] = value;
     }
@@ -26,12 +48,21 @@ export function agentCredentials(
       const value = await find(name);
       if (value !== null) headerCredentials[name] = value;
     }
+    const signInFolder = (own?.signIn ?? (hasModelKey(environment) ? null : await signIns.find(null, agentType)))?.folder;
     const received = [
-      ...Object.values(environment),
+      ...Object.values(environment).filter((value) => value !== ""),
       ...headerSecrets({}, Object.values(headerCredentials)),
       ...(apiKey === null ? [] : [apiKey]),
+      ...(signInFolder === undefined ? [] : await signInSecrets(signInFolder)),
     ];
-    return { environment, apiKey, headerCredentials, secrets: [...received, ...catalogue.secrets(agentType)] };
+    return {
+      environment,
+      apiKey,
+      headerCredentials,
+      signInFolder,
+      isPersonal: own !== null,
+      secrets: [...received, ...catalogue.secrets(agentType)],
+    };
   };
 }
 

@@ -1,23 +1,46 @@
+import { personalCredentialNames } from "../../agents/personal-credential-names.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { Person } from "../../core/request/membership.ts";
 import type { SealedRecords } from "../../core/security/sealed-record.ts";
 import type { People } from "../../identity/people/people-module.ts";
+import type { StartingSession } from "../../sessions/agent/provisions.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import { agentCredentials } from "./agent-credentials.ts";
 import { Credentials } from "./credentials.ts";
 import { CredentialsOperations } from "./credentials-operations.ts";
 import { KeyRotation } from "./key-rotation.ts";
+import { deleteCredentialsOf, PERSONAL_SECRETS, PersonalCredentials } from "./personal-credentials.ts";
+import { PersonalCredentialsOperations } from "./personal-credentials-operations.ts";
+import { PersonalSecretsLookup } from "./personal-secrets.ts";
 import { sealedColumn } from "./sealed-column.ts";
+import { SignInStore } from "./sign-in-store.ts";
+import { SignedInAgentsOperations } from "./signed-in-agents-operations.ts";
+import { StoredSignIns } from "./stored-sign-ins.ts";
 import { TenantsRotation } from "./tenants-rotation.ts";
 
+/** Stores the credentials of tenants and members and the sign-ins of agents, and gives them to agents that start. */
 export function credentialsModule(
-  { storage, gateways, secrets, modules, log, now }: ModuleContext,
+  { storage, platform, gateways, secrets, modules, log, now }: ModuleContext,
   { directory, catalogue, provisions, outdateAgents }: SessionParts,
-  { operators }: People,
+  { operators, memberOf }: People,
   { configStore }: Settings,
 ) {
   const credentials = new Credentials({ store: configStore, secrets, now, log });
-  provisions.add(agentCredentials(credentials, catalogue));
+  const personal = new PersonalCredentials({ storage, secrets, now, log });
+  const signInStore = new SignInStore(storage.layout, now);
+  const lookup = new PersonalSecretsLookup(personal, signInStore, catalogue);
+  const claim = async ({ tenantId, session: { id, agentType, createdBy, credentialScope } }: StartingSession) => {
+    const own = credentialScope === "shared" ? null : await lookup.forAgent({ tenantId, userId: createdBy }, agentType);
+    if (own === null || credentialScope === "personal") return own;
+    return (await (await directory.loaded(tenantId, id))?.scope.claim()) ? own : null;
+  };
+  provisions.add(agentCredentials({ credentials, personal, signIns: signInStore, claim, catalogue }));
+  const allTypes = () => catalogue.list().map(({ agentType }) => agentType);
+  const onChange = (owner: Person | null, agentTypes: readonly string[] = allTypes()) =>
+    outdateAgents({ agentTypes, ...(owner === null ? {} : { tenantId: owner.tenantId, createdBy: owner.userId }) });
+  const isMember = async ({ tenantId, userId }: Person) => (await memberOf(tenantId, userId)) !== null;
+  const signIns = new StoredSignIns({ store: signInStore, storage, platform, isMember, onChange, now });
   const inColumns: SealedRecords = async (tenantId) => {
     const columns = modules.flatMap(({ encryptedColumns = [] }) => encryptedColumns);
     return (await Promise.all(columns.map((column) => sealedColumn(storage, column)(tenantId)))).flat();
@@ -25,6 +48,8 @@ export function credentialsModule(
   const rotation = new KeyRotation(secrets, [credentials.sealedRecords, inColumns]);
   return {
     store: credentials,
+    personal: lookup,
+    signIns,
     operations: {
       credentials: new CredentialsOperations({
         credentials,
@@ -32,6 +57,16 @@ export function credentialsModule(
         changed: (tenantId, name) => outdateAgents({ tenantId, agentTypes: catalogue.usersOf(name) }),
         rotation: new TenantsRotation({ rotation, storage, operators, sessions: directory, gateways }),
       }),
+      personalCredentials: new PersonalCredentialsOperations({
+        credentials: personal,
+        usersOf: (name) => allTypes().filter((agentType) => personalCredentialNames(catalogue.driven(agentType).entry).includes(name)),
+        onChange,
+      }),
+      signedInAgents: new SignedInAgentsOperations(signIns, { isPersonal: false }),
+      personalSignedInAgents: new SignedInAgentsOperations(signIns, { isPersonal: true }),
     },
-  } satisfies Module & { store: Credentials };
+    jobs: [signIns.removalJob],
+    encryptedColumns: [PERSONAL_SECRETS],
+    onMemberRemoval: async (_tenantId, userId) => [deleteCredentialsOf(userId), ...signIns.scheduleRemoval(userId)],
+  } satisfies Module & { store: Credentials; personal: PersonalSecretsLookup; signIns: StoredSignIns };
 }

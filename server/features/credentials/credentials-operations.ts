@@ -39,7 +39,7 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
 
   async write({ name, body, ...preconditions }: rest.CredentialsWriteInput, { membership }: Call) {
     const { value } = body;
-    if (value.includes("\0")) throw invalidField("/value", "must not contain null characters");
+    checkValue(value);
     const { record, isNew } = await this.#options.credentials.write(membership.tenantId, name, value, {
       userId: membership.userId,
       actor: actorOf(membership),
@@ -72,4 +72,9 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
     const lastUse = lastUsedAt === null ? {} : { lastUsedAt: new Date(lastUsedAt).toISOString() };
     return { name, usedBy: this.#options.usersOf(name), ...lastUse, updatedAt, updatedBy };
   }
+}
+
+/** Checks that the value of a credential fits into an environment variable. @throws GatewayError INVALID_MESSAGE */
+export function checkValue(value: string): void {
+  if (value.includes("\0")) throw invalidField("/value", "must not contain null characters");
 }

@@ -47,7 +47,7 @@ export interface CredentialsOptions {
 }
 
 /** Time between two writes of the last use, in ms. */
-const USE_INTERVAL_MS = 300_000;
+export const USE_INTERVAL_MS = 300_000;
 /** Actor recorded in the store for changes that no user makes. */
 const GATEWAY_ACTOR = "gateway";
 

@@ -34,7 +34,7 @@ export interface AgentChecksOptions {
   readonly timeoutMs?: number;
 }
 
-type Caller = Pick<Membership, "tenantId" | "userId"> & Pick<StartingSession, "deletesIn">;
+type Caller = Pick<Membership, "tenantId" | "userId"> & Partial<Pick<Membership, "key">> & Pick<StartingSession, "deletesIn">;
 
 /** Tests agents without a session of the tenant. */
 export class AgentChecks {
@@ -56,12 +56,13 @@ export class AgentChecks {
     return this.#queue.execute(() => this.#check(agentType, caller, test));
   }
 
-  async #check(agentType: string, { tenantId, userId, deletesIn }: Caller, test: typeof checkRuntime): Promise<AgentCheck> {
+  async #check(agentType: string, { tenantId, userId, key, deletesIn }: Caller, test: typeof checkRuntime): Promise<AgentCheck> {
     const { catalogue, provisions, layout, now, timeoutMs = CHECK_MS } = this.#options;
     const startedAt = performance.now();
     const duration = () => ({ durationMs: Math.round(performance.now() - startedAt) });
     const signal = AbortSignal.timeout(timeoutMs);
-    const session = newRecord(randomUUID(), { agentType, name: "", projectId: null, metadata: {}, cwd: null, createdBy: userId }, now());
+    const creator = { createdBy: userId, credentialScope: key === null ? "personal" : "shared" } as const;
+    const session = newRecord(randomUUID(), { agentType, name: "", projectId: null, metadata: {}, cwd: null, ...creator }, now());
     const workspace = layout.workspace(session.id);
     const hosts = new RejectedHosts();
     let sandbox: Sandbox | undefined;

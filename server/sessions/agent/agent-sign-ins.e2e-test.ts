@@ -1,28 +1,42 @@
 import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { pino } from "pino";
 import { expect, onTestFinished, test } from "vitest";
 import { signInAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { Layout } from "../../core/storage/layout.ts";
 import { ALONE } from "../../core/util/gateways.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { AgentChecks } from "./agent-checks.ts";
 import { AgentSignIns, type AgentSignInsOptions } from "./agent-sign-ins.ts";
 import { Provisions } from "./provisions.ts";
+import { runSignIn } from "./run-sign-in.ts";
 
 const URL = "https://provider.example/authorize?state=1";
+const ADA = { tenantId: "acme", userId: "ada" };
 
 async function open(given: Partial<AgentSignInsOptions> = {}) {
   const folder = await temporaryFolder();
-  const options = { catalogue: new AgentCatalogue({ agent: await signInAgentEntry() }), layout: new Layout(folder), now: Date.now };
-  const signIns = new AgentSignIns({ ...options, gateways: ALONE, ...given });
-  onTestFinished(() => void signIns.close());
-  const start = async (methodId: string, agentType = "agent") => {
-    const { id: signInId } = await signIns.start({ agentType, methodId }, async () => undefined);
-    const reaches = (state: object) =>
-      expect.poll(() => signIns.handle({ signInId, action: "read" }), { timeout: 30_000 }).toMatchObject(state);
-    return { signInId, reaches, enter: (code: string) => signIns.handle({ signInId, action: "code", code }) };
+  const agent = { ...signInAgentEntry(), env: { SIGN_IN_FILE: join(await temporaryFolder(), "signed-in") } };
+  const options = { catalogue: new AgentCatalogue({ agent }), layout: new Layout(folder), now: Date.now };
+  const surroundings = {
+    sandboxPolicy: { isolationOf: () => undefined },
+    homes: { provide: async () => ({}) },
+    log: pino({ enabled: false }),
   };
-  const check = () => new AgentChecks({ ...options, provisions: new Provisions() }).check("agent", { tenantId: "acme", userId: "ada" });
+  const run: AgentSignInsOptions["run"] = (signIn) => runSignIn({ ...options, ...surroundings }, signIn);
+  const keeper = { recordStart: async () => undefined, keep: async () => undefined };
+  const signIns = new AgentSignIns({ ...options, run, keeper, gateways: ALONE, ...given });
+  onTestFinished(() => void signIns.close());
+  const start = async (methodId: string, agentType = "agent", isPersonal = false) => {
+    const { id: signInId } = await signIns.start({ agentType, methodId }, { caller: ADA, isPersonal }, BY_GATEWAY);
+    const owner = isPersonal ? ADA : null;
+    const reaches = (state: object) =>
+      expect.poll(() => signIns.handle({ signInId, owner, action: "read" }), { timeout: 30_000 }).toMatchObject(state);
+    return { signInId, reaches, enter: (code: string) => signIns.handle({ signInId, owner, action: "code", code }) };
+  };
+  const check = () => new AgentChecks({ ...options, provisions: new Provisions() }).check("agent", ADA);
   return { signIns, start, check, folder };
 }
 
@@ -56,6 +70,15 @@ test("another gateway shows a device code, until the sign-in is cancelled there"
   expect(cancelled.status).toBe("cancelled");
   expect(JSON.stringify(cancelled)).not.toMatch(/ABCD|https/);
   expect(await readdir(`${folder}/sessions`)).toEqual([]);
+});
+
+test("a personal sign-in fails if the agent keeps it outside of its home, and operators do not see it", async () => {
+  const { signIns, start } = await open();
+  const { signInId, reaches, enter } = await start("printed", "agent", true);
+  await reaches({ needsCode: true });
+  await expect(signIns.handle({ signInId, owner: null, action: "read" })).rejects.toMatchObject({ code: "NOT_FOUND" });
+  await enter("right-code");
+  await reaches({ status: "failed", message: expect.stringContaining("cannot be personal") });
 });
 
 test("a sign-in times out", async () => {

@@ -1,10 +1,13 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentSignIn, AgentSignInRequest } from "../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Layout } from "../../core/storage/layout.ts";
+import type { Person } from "../../core/request/membership.ts";
+import type { Origin } from "../../core/storage/journal-entry.ts";
 import { type Gateways, Unreachable } from "../../core/util/gateways.ts";
-import { RunningSignIn } from "./running-sign-in.ts";
+import type { SignInRun } from "./run-sign-in.ts";
+import { RunningSignIn, type RunningSignInOptions } from "./running-sign-in.ts";
 
 /** Name of the call by which gateways of a cluster reach each other's sign-ins. */
 const CALL = "agents.signIn";
@@ -12,21 +15,37 @@ const CALL = "agents.signIn";
 const KEEP_MS = 300_000;
 
 /** A request about a sign-in. */
-export type SignInCall = { readonly signInId: string } & (
-  | { readonly action: "read" | "cancel" }
-  | { readonly action: "code"; readonly code: string }
-);
+export type SignInCall = {
+  readonly signInId: string;
+  /** See `SignInChange`. Earlier versions omit it. */
+  readonly owner?: Person | null;
+} & ({ readonly action: "read" | "cancel" } | { readonly action: "code"; readonly code: string });
 
-export interface AgentSignInsOptions {
-  readonly catalogue: Pick<AgentCatalogue, "check" | "driven">;
-  readonly layout: Layout;
+/** A change of an agent's sign-in. */
+export interface SignInChange {
+  /** The member whose sessions use it; null if it is for all tenants. */
+  readonly owner: Person | null;
+  readonly agentType: string;
+  readonly origin: Origin;
+}
+
+/** Storage of completed sign-ins. */
+export interface SignInKeeper {
+  recordStart(change: SignInChange): Promise<void>;
+  /** @throws AgentError */
+  keep(change: SignInChange, files: SignInFiles): Promise<void>;
+}
+
+export interface AgentSignInsOptions extends Pick<RunningSignInOptions, "run"> {
+  readonly catalogue: Pick<AgentCatalogue, "check">;
+  readonly keeper: SignInKeeper;
   readonly gateways: Pick<Gateways, "others" | "serve" | "call">;
   readonly now: () => number;
   /** Defaults to `agentSignInTimeout`. */
   readonly timeoutMs?: number;
 }
 
-/** The sign-ins of agents. They are never stored: each lives in the memory of the gateway that runs its program. */
+/** The running sign-ins of agents. Each lives in the memory of the gateway that runs its program. */
 export class AgentSignIns {
   readonly #options: AgentSignInsOptions;
   readonly #signIns = new Map<string, RunningSignIn>();
@@ -37,17 +56,27 @@ export class AgentSignIns {
   }
 
   /**
-   * Starts a sign-in, and cancels earlier ones of the same agent.
+   * Starts a sign-in, and cancels earlier ones: all of a member, or those of the same agent that are for all tenants.
    *
-   * @param record runs once the request is known to be valid; if it rejects, nothing starts
+   * @param isPersonal whether it is for the caller's own sessions instead of all tenants
    * @throws GatewayError AGENT_NOT_FOUND
    */
-  async start(request: AgentSignInRequest, record: () => Promise<unknown>): Promise<AgentSignIn> {
-    const { catalogue, layout, now, timeoutMs = LIMITS.agentSignInTimeout } = this.#options;
-    catalogue.check(request.agentType);
-    await record();
-    for (const earlier of this.#signIns.values()) if (earlier.state.agentType === request.agentType) void earlier.cancel();
-    const signIn = new RunningSignIn(request, { runtime: catalogue.driven(request.agentType).runtime, layout, timeoutMs, now: now() });
+  async start(
+    request: AgentSignInRequest,
+    { caller, isPersonal }: Pick<SignInRun, "caller" | "isPersonal">,
+    origin: Origin,
+  ): Promise<AgentSignIn> {
+    const { catalogue, keeper, run, now, timeoutMs = LIMITS.agentSignInTimeout } = this.#options;
+    const { agentType } = request;
+    catalogue.check(agentType);
+    const owner = isPersonal ? caller : null;
+    const change = { owner, agentType, origin };
+    await keeper.recordStart(change);
+    for (const earlier of this.#signIns.values()) {
+      if (isSameOwner(earlier.owner, owner) && (owner !== null || earlier.state.agentType === agentType)) void earlier.cancel();
+    }
+    const keep = (files: SignInFiles) => keeper.keep(change, files);
+    const signIn = new RunningSignIn(request, { caller, isPersonal, run, keep, timeoutMs, now: now() });
     const { id } = signIn.state;
     this.#signIns.set(id, signIn);
     setTimeout(() => this.#signIns.delete(id), timeoutMs + KEEP_MS).unref();
@@ -79,8 +108,13 @@ export class AgentSignIns {
 
   async #handleHere(call: SignInCall): Promise<AgentSignIn | null> {
     const signIn = this.#signIns.get(call.signInId);
-    if (call.action === "code") signIn?.sendCode(call.code);
-    if (call.action === "cancel") await signIn?.cancel();
-    return signIn?.state ?? null;
+    if (signIn === undefined || !isSameOwner(signIn.owner, call.owner ?? null)) return null;
+    if (call.action === "code") signIn.sendCode(call.code);
+    if (call.action === "cancel") await signIn.cancel();
+    return signIn.state;
   }
+}
+
+function isSameOwner(one: Person | null, other: Person | null): boolean {
+  return one?.tenantId === other?.tenantId && one?.userId === other?.userId;
 }

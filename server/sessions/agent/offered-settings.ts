@@ -6,6 +6,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
+import type { PersonalSummary } from "../credential-scope.ts";
 import type { AgentChecks } from "./agent-checks.ts";
 import { NO_CHOICES, wantedSettings } from "./chosen-settings.ts";
 import { redactedContext } from "./redacted-context.ts";
@@ -15,7 +16,7 @@ import { SettingsRestorer } from "./settings-restorer.ts";
 const CACHE_MS = 10 * 60_000;
 const MAX_CACHED = 200;
 
-type Caller = Pick<Membership, "tenantId" | "userId">;
+type Caller = Pick<Membership, "tenantId" | "userId" | "key">;
 
 interface Offer {
   readonly settings: AgentSettings;
@@ -26,6 +27,8 @@ interface Offer {
 export interface OfferedSettingsOptions {
   readonly catalogue: Pick<AgentCatalogue, "settings">;
   readonly checks: Pick<AgentChecks, "check">;
+  /** Returns null if the agent uses no key or sign-in of the caller. */
+  readonly summaryFor: (caller: Caller, agentType: string) => Promise<PersonalSummary | null>;
   /** Removes what a runtime keeps for a session outside of its folder. */
   readonly release: (sessionId: string) => Promise<void> | undefined;
   readonly now: () => number;
@@ -34,7 +37,7 @@ export interface OfferedSettingsOptions {
 /** Finds out which modes and options agents offer, by starting them without a session. */
 export class OfferedSettings {
   readonly #options: OfferedSettingsOptions;
-  /** By tenant and agent type, because the models can depend on the tenant's key. */
+  /** By tenant, agent type and personal keys, because the models can depend on the key. */
   readonly #cache = new BoundedMap<string, { readonly offer: Promise<Offer>; readonly expiresAt: number }>(MAX_CACHED);
 
   constructor(options: OfferedSettingsOptions) {
@@ -43,7 +46,7 @@ export class OfferedSettings {
 
   /** Returns the settings of an agent in a new session. @throws GatewayError AGENT_NOT_FOUND, AGENT_UNAVAILABLE */
   async read(agentType: string, caller: Caller): Promise<AgentSettings> {
-    const key = `${caller.tenantId}/${agentType}`;
+    const key = `${caller.tenantId}/${agentType}/${(await this.#options.summaryFor(caller, agentType))?.revision ?? ""}`;
     const now = this.#options.now();
     const cached = this.#cache.get(key);
     const entry =

@@ -5,7 +5,8 @@ import type { SessionDirectory } from "../session-directory.ts";
 
 /** Agents whose provisions have changed. */
 export interface OutdatedAgents {
-  readonly tenantId: string;
+  /** All tenants by default. */
+  readonly tenantId?: string;
   readonly agentTypes: readonly string[];
   /** Only the sessions that this user has created. All by default. */
   readonly createdBy?: string;
@@ -14,9 +15,9 @@ export interface OutdatedAgents {
 /** Shuts down running agents on all gateways once their turns have ended, so that the next turn uses current keys. Never rejects. */
 export type OutdateAgents = (agents: OutdatedAgents) => Promise<void>;
 
-export function agentOutdater(directory: Pick<SessionDirectory, "ofTenant">, gateways: Gateways, log: Logger): OutdateAgents {
+export function agentOutdater(directory: Pick<SessionDirectory, "all" | "ofTenant">, gateways: Gateways, log: Logger): OutdateAgents {
   const outdate = onAllGateways<OutdatedAgents>(gateways, "agents.outdate", async ({ tenantId, agentTypes, createdBy }) => {
-    for (const { record, agent } of await directory.ofTenant(tenantId)) {
+    for (const { record, agent } of await (tenantId === undefined ? directory.all() : directory.ofTenant(tenantId))) {
       if (agentTypes.includes(record.agentType) && (createdBy === undefined || record.createdBy === createdBy)) agent.outdate();
     }
   });

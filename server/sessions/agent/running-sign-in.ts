@@ -1,17 +1,16 @@
 import { randomUUID } from "node:crypto";
-import { mkdir } from "node:fs/promises";
 import type { AgentSignIn, AgentSignInRequest } from "../../../generated/gateway/types.ts";
-import { NoSandbox } from "../../agents/process/no-sandbox.ts";
-import type { AgentRuntime } from "../../agents/runtime/agent-runtime.ts";
-import { type SignInProgress, signInRuntime } from "../../agents/runtime/sign-in-context.ts";
+import type { SignInFiles, SignInProgress } from "../../agents/runtime/sign-in-context.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Layout } from "../../core/storage/layout.ts";
-import { removeTree } from "../../core/storage/remove-tree.ts";
+import type { Person } from "../../core/request/membership.ts";
 import { failureOf } from "./agent-failure.ts";
+import type { SignInRun } from "./run-sign-in.ts";
 
-export interface RunningSignInOptions {
-  readonly runtime: AgentRuntime;
-  readonly layout: Layout;
+export interface RunningSignInOptions extends Pick<SignInRun, "caller" | "isPersonal"> {
+  /** See `runSignIn`. */
+  readonly run: (signIn: SignInRun) => Promise<SignInFiles>;
+  /** Stores the completed sign-in. */
+  readonly keep: (files: SignInFiles) => Promise<void>;
   readonly timeoutMs: number;
   /** Time of the start, in Unix milliseconds. */
   readonly now: number;
@@ -21,14 +20,19 @@ export interface RunningSignInOptions {
 export class RunningSignIn {
   /** Resolves when the agent's program has exited. */
   readonly ended: Promise<void>;
+  /** The member whose sessions use it; null if it is for all tenants. */
+  readonly owner: Person | null;
   readonly #abort = new AbortController();
   #state: AgentSignIn;
+  /** Whether it is too late to cancel. */
+  #isStoring = false;
   #onCode: (code: string) => void = () => undefined;
 
   constructor({ agentType, methodId }: AgentSignInRequest, options: RunningSignInOptions) {
     const request = { agentType, ...(methodId === undefined ? {} : { methodId }) };
     const expiresAt = new Date(options.now + options.timeoutMs).toISOString();
     this.#state = { id: randomUUID(), ...request, status: "starting", methods: [], needsCode: false, expiresAt };
+    this.owner = options.isPersonal ? options.caller : null;
     this.ended = this.#run(methodId, options);
   }
 
@@ -43,34 +47,34 @@ export class RunningSignIn {
   }
 
   cancel(): Promise<void> {
-    this.#end("cancelled");
+    if (!this.#isStoring) this.#end("cancelled");
     return this.ended;
   }
 
-  async #run(methodId: string | undefined, { runtime, layout, timeoutMs }: RunningSignInOptions): Promise<void> {
-    const { id } = this.#state;
+  async #run(methodId: string | undefined, { caller, isPersonal, run, keep, timeoutMs }: RunningSignInOptions): Promise<void> {
     const late = `The sign-in was not completed within ${timeoutMs / 1000} s. Start it again.`;
     const timer = setTimeout(() => this.#end("failed", late), timeoutMs).unref();
+    const { signal } = this.#abort;
     try {
-      const workspace = layout.workspace(id);
-      await mkdir(workspace, { recursive: true });
-      await signInRuntime(runtime, {
+      const files = await run({
+        agentType: this.#state.agentType,
         methodId,
-        sandbox: new NoSandbox(),
-        workspace,
-        signal: this.#abort.signal,
+        caller,
+        isPersonal,
+        signal,
         report: (progress) => this.#report(progress),
         readCodes: (listener) => {
           this.#onCode = listener;
         },
       });
+      clearTimeout(timer);
+      this.#isStoring = !signal.aborted;
+      if (this.#isStoring && files.size > 0) await keep(files);
       this.#end("complete");
     } catch (error) {
+      clearTimeout(timer);
       this.#end("failed", failureOf(error, "AGENT_UNAVAILABLE").message);
     }
-    clearTimeout(timer);
-    // An empty folder that remains does no harm.
-    await removeTree(layout.session(id)).catch(() => undefined);
   }
 
   #report(progress: SignInProgress): void {

@@ -21,6 +21,7 @@ export class SessionMcpServersOperations implements rest.SessionMcpServersOperat
 
   async write({ name, body }: rest.SessionMcpServersWriteInput, call: SessionCall) {
     const { session } = call;
+    await session.scope.admit(call);
     const server = await this.#servers.write(call, targetOf(call), name, body).catch((error: unknown) => {
       throw session.deletion === null ? error : sessionNotFound(session.record.id);
     });
@@ -29,6 +30,7 @@ export class SessionMcpServersOperations implements rest.SessionMcpServersOperat
   }
 
   async delete({ name }: rest.SessionMcpServersDeleteInput, call: SessionCall) {
+    await call.session.scope.admit(call);
     await this.#servers.delete(call, targetOf(call), name);
     call.session.agent.outdate();
     return { status: 204 } as const;

@@ -38,6 +38,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
   /** @param keep returns the answer to store with the change, by the ID of the turn; null if the request has no key */
   async rewindSession({ type, sessionId, turnId }: RewindSessionReceived, call: SessionCall, keep: KeepAnswer<string> = keepNothing) {
     const { session, membership } = call;
+    await session.scope.admit(call);
     // Check it first, so that the agent is not shut down in vain.
     if (!session.isBusy) await this.#startOf(turnId, session);
     await persisted(session, (onRecorded) =>
@@ -80,6 +81,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
    */
   async restoreVersion(given: string, iteration: number, call: SessionCall, keep: KeepAnswer<number> = keepNothing): Promise<number> {
     const { session, membership } = call;
+    await session.scope.admit(call);
     const path = normalizePath(given);
     let newest = iteration;
     await persisted(session, (onRecorded) =>

@@ -75,7 +75,8 @@ export class ForwardedRequests {
   }
 
   get #mayAnswer(): boolean {
-    return this.#options.member.may("session:write");
+    const { member, session } = this.#options;
+    return member.may("session:write") && !session.scope.excludes({ membership: member });
   }
 
   async #forward(request: UserRequest, withdrawn: AbortSignal): Promise<void> {
@@ -139,6 +140,7 @@ export class ForwardedRequests {
   async #answer({ requestId }: UserRequest, answer: RequestAnswer): Promise<void> {
     const { member, session } = this.#options;
     try {
+      await session.scope.admit({ membership: member });
       await session.turn.answer(requestId, answer, member.userId);
     } catch (error) {
       // Another client has answered first.

@@ -84,6 +84,7 @@ export class Prompts {
     this.#open.add(prompt);
     cancelled.addEventListener("abort", () => this.#cancel(prompt), { once: true });
     try {
+      await session.scope.admit({ membership: member });
       const { turnId, duplicate, begin } = await session.accept(
         {
           type: "run_turn",

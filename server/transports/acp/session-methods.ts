@@ -145,6 +145,7 @@ export class SessionMethods {
 
   async setMode({ sessionId, modeId }: SetSessionModeRequest, caller: AcpCaller): Promise<object> {
     const session = await this.find(caller, sessionId);
+    await session.scope.admit({ membership: caller.member });
     await session.agent.setMode(modeId, caller.member.userId);
     return {};
   }
@@ -152,6 +153,7 @@ export class SessionMethods {
   async setConfigOption(params: SetSessionConfigOptionRequest, caller: AcpCaller): Promise<SetSessionConfigOptionResponse> {
     const session = await this.find(caller, params.sessionId);
     const { value } = params;
+    await session.scope.admit({ membership: caller.member });
     await session.agent.setOption(params.configId, typeof value === "boolean" ? value : String(value), caller.member.userId, "/configId");
     return { configOptions: settingsOf(session, caller).configOptions ?? [] };
   }
@@ -191,9 +193,13 @@ export class SessionMethods {
    * rejects.
    */
   async #activate(session: SessionRuntime, caller: AcpCaller, mcpServers: readonly McpServer[]): Promise<void> {
-    if (!caller.member.may("session:write") || session.record.archived) return;
-    if (mcpServers.length > 0) session.mcpServers = mcpServers;
+    const director = { membership: caller.member };
+    if (!caller.member.may("session:write") || session.record.archived || session.scope.excludes(director)) return;
     try {
+      if (mcpServers.length > 0) {
+        await session.scope.admit(director);
+        session.mcpServers = mcpServers;
+      }
       if (isDown(session)) caller.client.countSessionCall();
       await session.agent.activate();
     } catch (error) {

@@ -10,11 +10,14 @@ import { McpDialog } from "../mcp/mcp-dialog.tsx";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { agentsText as text } from "../texts/agents.ts";
 import { text as general } from "../texts/en.ts";
+import { dateOf } from "../texts/format.ts";
 import { containsWords } from "../texts/search.ts";
+import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
-import { useAgents } from "../ui/use-lists.ts";
+import { all, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
 import { SandboxNotes } from "./sandbox-notes.tsx";
 import { SignInDialog } from "./sign-in-dialog.tsx";
+import { SignOutDialog } from "./sign-out-dialog.tsx";
 
 /** The agent catalogue: what each agent is, what it lacks, and a button that tests it. */
 export function AgentsPage(): JSX.Element {
@@ -27,6 +30,7 @@ export function AgentsPage(): JSX.Element {
 
 function Agents(): JSX.Element {
   const isOperator = useIsOperator();
+  const signedIn = useListed(async () => (isOperator ? all(rest.signedInAgents.list({ limit: PAGE })) : []), isOperator);
   return (
     <ListSection
       title={general.agents}
@@ -35,21 +39,40 @@ function Agents(): JSX.Element {
       searchLabel={text.find}
       matches={({ agentType, title, description }, search) => containsWords(`${agentType} ${title} ${description}`, search)}
     >
-      {(agent) => <AgentRow key={agent.agentType} agent={agent} maySignIn={isOperator && agent.kind === "acp"} />}
+      {(agent) => (
+        <AgentRow
+          key={agent.agentType}
+          agent={agent}
+          maySignIn={isOperator && agent.kind === "acp"}
+          signedInAt={signedIn.value?.find(({ agentType }) => agentType === agent.agentType)?.signedInAt}
+          onSignInChange={signedIn.reload}
+        />
+      )}
     </ListSection>
   );
 }
 
 type Test = "running" | Pick<AgentCheck, "ready" | "message" | "account">;
 
-function AgentRow({ agent, maySignIn }: { agent: Agent; maySignIn: boolean }): JSX.Element {
+interface AgentRowProps {
+  readonly agent: Agent;
+  readonly maySignIn: boolean;
+  /** Time of its sign-in for all tenants; undefined if it has none. */
+  readonly signedInAt: string | undefined;
+  readonly onSignInChange: () => void;
+}
+
+function AgentRow({ agent, maySignIn, signedInAt, onSignInChange }: AgentRowProps): JSX.Element {
   const { agentType, title, description, problem, models = [], pricing } = agent;
   const [test, setTest] = useState<Test | null>(null);
-  const [isSigningIn, setSigningIn] = useState(false);
+  const [signing, setSigning] = useState<"in" | "out" | null>(null);
   const closeSignIn = () => {
-    setSigningIn(false);
+    setSigning(null);
     setTest(null);
+    onSignInChange();
   };
+  const isFailing = test === null ? problem !== undefined : test !== "running" && !test.ready;
+  const takesOwn = may("session:create") && (agent.kind === "acp" || agent.personalCredentials !== undefined);
   const [isShowingMcp, setShowingMcp] = useState(false);
   const run = async () => {
     setTest("running");
@@ -64,7 +87,9 @@ function AgentRow({ agent, maySignIn }: { agent: Agent; maySignIn: boolean }): J
       <div>
         <span dir="auto">{title}</span> <code class="soft">{agentType}</code>
         {description !== "" && <p class="soft">{description}</p>}
-        <p class="soft">{factsOf(agent).join(" · ")}</p>
+        <p class="soft">
+          {[...factsOf(agent), ...(signedInAt === undefined ? [] : [text.signedInForAll(dateOf(signedInAt))])].join(" · ")}
+        </p>
         {models.slice(1).map((other) => (
           <p key={other.model} class="soft">
             {text.otherModel(other.title)} · {priceOf(pricing, other.pricing)}
@@ -79,13 +104,24 @@ function AgentRow({ agent, maySignIn }: { agent: Agent; maySignIn: boolean }): J
           )}
           {test !== null && test !== "running" && test.account?.signedIn === true && <p class="soft">{accountText(test.account)}</p>}
         </div>
+        {isFailing && takesOwn && (
+          <p>
+            <Link to={{ page: "myKeys" }}>{general.useOwnKey}</Link>
+          </p>
+        )}
       </div>
-      {maySignIn && (
-        <button type="button" class="button" aria-label={text.signInAgent(title)} onClick={() => setSigningIn(true)}>
-          {text.signIn}
+      {maySignIn && signedInAt === undefined && (
+        <button type="button" class="button" aria-label={text.signInAgentForAll(title)} onClick={() => setSigning("in")}>
+          {text.signInForAll}
         </button>
       )}
-      {isSigningIn && <SignInDialog agent={agent} onClose={closeSignIn} />}
+      {signedInAt !== undefined && (
+        <button type="button" class="button" aria-label={text.signOutAgent(title)} onClick={() => setSigning("out")}>
+          {text.signOut}
+        </button>
+      )}
+      {signing === "in" && <SignInDialog agent={agent} onClose={closeSignIn} />}
+      {signing === "out" && <SignOutDialog agent={agent} onClose={closeSignIn} />}
       {usesMcp(agent) && (
         <button type="button" class="button" aria-label={text.mcpServersOf(title)} onClick={() => setShowingMcp(true)}>
           {general.mcpServers}

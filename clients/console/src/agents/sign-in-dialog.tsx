@@ -1,22 +1,31 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { Agent, AgentSignIn } from "#sdk";
+import type { Agent, AgentSignIn, RestClient } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { agentsText as text } from "../texts/agents.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Field, Form, Problem } from "../ui/form.tsx";
+import { requested } from "../ui/requested.ts";
 
 const POLL_MS = 1000;
 
+export interface SignInDialogProps {
+  readonly agent: Pick<Agent, "agentType" | "title">;
+  /** Whether the sign-in is for the person's own sessions instead of all tenants. */
+  readonly isPersonal?: boolean;
+  readonly onClose: () => void;
+}
+
 /** Signs an agent in: shows its link and instructions, and takes a code. Closing the dialog cancels the sign-in. */
-export function SignInDialog({ agent, onClose }: { agent: Agent; onClose: () => void }): JSX.Element {
+export function SignInDialog({ agent, isPersonal = false, onClose }: SignInDialogProps): JSX.Element {
+  const signIns = isPersonal ? rest.personalSignIns : rest.agentSignIns;
   const [methodId, setMethodId] = useState<string>();
-  const { signIn, problem } = useSignIn(agent.agentType, methodId);
+  const { signIn, problem } = useSignIn(signIns, agent.agentType, methodId);
   const { status = "starting", methods = [], url, message } = signIn ?? {};
   return (
     <Dialog title={text.signInAgent(agent.title)} onClose={onClose} isForm>
-      <p class="soft">{text.signInScope}</p>
+      <p class="soft">{isPersonal ? text.personalScope : text.signInScope}</p>
       {methods.length > 1 && status !== "complete" && (
         <Choice
           label={text.method}
@@ -46,7 +55,7 @@ export function SignInDialog({ agent, onClose }: { agent: Agent; onClose: () => 
       {signIn?.needsCode === true && (
         <Form
           action={text.sendCode}
-          onSubmit={async ({ code = "" }) => void (await rest.agentSignIns.sendCode({ signInId: signIn.id, body: { code: code.trim() } }))}
+          onSubmit={async ({ code = "" }) => void (await signIns.sendCode({ signInId: signIn.id, body: { code: code.trim() } }))}
         >
           <Field label={text.code} name="code" autocomplete="off" spellcheck={false} />
         </Form>
@@ -56,20 +65,24 @@ export function SignInDialog({ agent, onClose }: { agent: Agent; onClose: () => 
 }
 
 /** Runs a sign-in for as long as its component is drawn. */
-function useSignIn(agentType: string, methodId: string | undefined): { signIn: AgentSignIn | null; problem: string | null } {
+function useSignIn(
+  signIns: RestClient["agentSignIns" | "personalSignIns"],
+  agentType: string,
+  methodId: string | undefined,
+): { signIn: AgentSignIn | null; problem: string | null } {
   const [signIn, setSignIn] = useState<AgentSignIn | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   useEffect(() => {
     let isShown = true;
     const follow = async () => {
-      let { body } = await rest.agentSignIns.start({ body: { agentType, ...(methodId === undefined ? {} : { methodId }) } });
+      let { body } = await requested(() => signIns.start({ body: { agentType, ...(methodId === undefined ? {} : { methodId }) } }));
       while (isShown) {
         setSignIn(body);
         if (body.status !== "starting" && body.status !== "waiting") return;
         await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-        ({ body } = await rest.agentSignIns.read({ signInId: body.id }));
+        ({ body } = await signIns.read({ signInId: body.id }));
       }
-      await rest.agentSignIns.cancel({ signInId: body.id });
+      await signIns.cancel({ signInId: body.id });
     };
     setSignIn(null);
     setProblem(null);

@@ -1,12 +1,12 @@
 import type { JSX } from "preact";
 import { useCallback, useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { GatewayError, type TurnStarted } from "#sdk";
+import { GatewayError, type Session, type TurnStarted } from "#sdk";
 import type { SessionView, TurnView } from "#sdk/view";
 import { AgentControls } from "../composer/agent-controls.tsx";
 import { ArchivedNote } from "../composer/archived-note.tsx";
 import { Composer, type Message } from "../composer/composer.tsx";
 import { changesOf } from "../files/changed-files.ts";
-import { client, may } from "../gateway/client.ts";
+import { client, identity, may } from "../gateway/client.ts";
 import { type OpenSession, openSession } from "../gateway/open-session.ts";
 import { connected } from "../gateway/patience.ts";
 import { rewindTurn } from "../gateway/rewind.ts";
@@ -22,7 +22,7 @@ import { text } from "../texts/en.ts";
 import { duration } from "../texts/format.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Failure } from "../ui/failure.tsx";
-import { Later } from "../ui/later.tsx";
+import { Later, later } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { Panel } from "./panel.tsx";
@@ -33,6 +33,8 @@ import { Scroller } from "./scroller.tsx";
 import { SessionHeader } from "./session-header.tsx";
 import { Turn } from "./turn.tsx";
 import { useShownTurn } from "./use-shown-turn.ts";
+
+const PersonalNote = later(async () => (await import("../composer/personal-note.tsx")).PersonalNote);
 
 type SessionRoute = Extract<Route, { sessionId: string }>;
 
@@ -74,7 +76,7 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
           </ErrorBoundary>
         )}
         {opened.wasReplaced.value && <Replaced opened={opened} />}
-        <Dock opened={opened} view={view} isArchived={session?.archived ?? false} onPlan={togglePanel} />
+        <Dock opened={opened} view={view} isArchived={session?.archived ?? false} isForeign={isForeign(session)} onPlan={togglePanel} />
       </div>
       {isOverlaid && <button type="button" class="shade" aria-label={text.close} onClick={() => setOverlaid(false)} />}
       {view !== null && (
@@ -88,7 +90,8 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
 
 function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSession; view: SessionView }): JSX.Element {
   const { sessionId, page } = route;
-  const isChangeable = may("session:write") && sessions.value?.get(sessionId)?.session.archived !== true;
+  const session = sessions.value?.get(sessionId)?.session;
+  const isChangeable = may("session:write") && session?.archived !== true && !isForeign(session);
   const repeat = isChangeable ? (start: TurnStarted) => void runAgain(opened, start) : undefined;
   const last = view.turns.at(-1);
   const isIdle = view.activeTurn === null && view.queue.length === 0;
@@ -167,15 +170,22 @@ function Replaced({ opened }: { opened: OpenSession }): JSX.Element {
   );
 }
 
+/** Whether a session is the personal one of somebody else. */
+function isForeign(session: Session | undefined): boolean {
+  return session?.isPersonal === true && session.createdBy !== identity.value?.userId;
+}
+
 interface DockProps {
   readonly opened: OpenSession;
   readonly view: SessionView | null;
   readonly isArchived: boolean;
+  /** See `isForeign`. */
+  readonly isForeign: boolean;
   readonly onPlan: () => void;
 }
 
 /** What stands below the conversation: the running step, open requests, and the text field. */
-function Dock({ opened, view, isArchived, onPlan }: DockProps): JSX.Element {
+function Dock({ opened, view, isArchived, isForeign, onPlan }: DockProps): JSX.Element {
   const { id: sessionId } = opened;
   const isWorking = view !== null && view.activeTurn !== null;
   const lastEscape = useRef(Number.NEGATIVE_INFINITY);
@@ -211,6 +221,8 @@ function Dock({ opened, view, isArchived, onPlan }: DockProps): JSX.Element {
         <ArchivedNote sessionId={sessionId} />
       ) : !may("session:write") ? (
         <p class="soft closed">{text.onlyMembersWrite}</p>
+      ) : isForeign ? (
+        <PersonalNote sessionId={sessionId} onStop={isWorking ? stop : undefined} />
       ) : (
         <Composer
           key={sessionId}

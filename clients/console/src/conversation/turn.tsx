@@ -15,6 +15,7 @@ import { text } from "../texts/en.ts";
 import { clockTime, duration } from "../texts/format.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Icon } from "../ui/icon.tsx";
+import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
 import { Note } from "./note.tsx";
@@ -22,6 +23,9 @@ import { isQuiet } from "./quiet-turn.ts";
 import { RetryNote } from "./retry-note.tsx";
 import { QuietTool, Tool } from "./tool.tsx";
 import { partsOf, type TurnPart } from "./turn-parts.ts";
+
+/** Errors that a personal key or sign-in can remedy. */
+const NEEDS_KEY = /\b(?:key|credential|sign)/;
 
 /** Thoughts that take less time are shown without it, in ms. */
 const SHORT_MS = 1000;
@@ -233,6 +237,11 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
       <div class="failure" role="note">
         <Icon name="alert" size={18} />
         <p>{end.code === "GATEWAY_RESTARTED" ? text.gatewayRestarted : visibleText(end.message)}</p>
+        {end.code === "AGENT_UNAVAILABLE" && onRepeat !== undefined && NEEDS_KEY.test(end.message) && (
+          <Link class="button" to={{ page: "myKeys" }}>
+            {text.useOwnKey}
+          </Link>
+        )}
         {onRepeat !== undefined && start !== undefined && start.startedBy === undefined && (
           <button type="button" class="button" onClick={() => onRepeat(start)}>
             {text.runAgain}

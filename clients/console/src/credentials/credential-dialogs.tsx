@@ -1,7 +1,6 @@
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
-import { type Credential, GatewayError } from "#sdk";
-import { rest } from "../gateway/rest.ts";
+import { GatewayError, type RestClient } from "#sdk";
 import { credentialsText as text } from "../texts/credentials.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -9,27 +8,35 @@ import { Field, Form } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
 interface DialogProps {
+  /** The credentials of the tenant, or those of the person. */
+  readonly resource: Pick<RestClient["credentials"], "write" | "delete">;
   readonly onDone: () => void;
   readonly onClose: () => void;
 }
 
-/** Stores a credential, or another value of one. */
-export function CredentialDialog({ credential, onDone, onClose }: DialogProps & { credential: Credential | undefined }): JSX.Element {
+/** Stores the value of a credential. Without a `name`, it asks for that of a new one. */
+export function CredentialDialog({
+  resource,
+  name: given,
+  title,
+  onDone,
+  onClose,
+}: DialogProps & { name: string | undefined; title: string }): JSX.Element {
   const submit = async ({ name = "", value = "" }: Readonly<Record<string, string>>) => {
     // A new credential must not replace one that somebody else has stored.
-    const condition = credential === undefined ? { name, ifNoneMatch: "*" } : { name: credential.name };
+    const condition = given === undefined ? { name, ifNoneMatch: "*" } : { name: given };
     // Forms have Windows line ends.
     const body = { value: value.replaceAll("\r\n", "\n") };
-    await requested(() => rest.credentials.write({ ...condition, body })).catch((error: Error) => {
+    await requested(() => resource.write({ ...condition, body })).catch((error: Error) => {
       const { cause } = error;
       throw cause instanceof GatewayError && cause.code === "PRECONDITION_FAILED" ? new Error(text.exists(name)) : error;
     });
     onDone();
   };
   return (
-    <Dialog title={credential === undefined ? text.addTitle : text.replaceTitle(credential.name)} isForm onClose={onClose}>
+    <Dialog title={title} isForm onClose={onClose}>
       <Form action={text.save} onSubmit={submit}>
-        {credential === undefined && (
+        {given === undefined && (
           <Field
             label={text.name}
             hint={text.nameHint}
@@ -73,9 +80,15 @@ function ValueField(): JSX.Element {
   );
 }
 
-export function DeleteCredentialDialog({ credential: { name }, onDone, onClose }: DialogProps & { credential: Credential }): JSX.Element {
+export function DeleteCredentialDialog({
+  resource,
+  name,
+  effect,
+  onDone,
+  onClose,
+}: DialogProps & { name: string; effect: string }): JSX.Element {
   const remove = async () => {
-    await requested(() => rest.credentials.delete({ name }));
+    await requested(() => resource.delete({ name }));
     onDone();
   };
   return (
@@ -87,7 +100,7 @@ export function DeleteCredentialDialog({ credential: { name }, onDone, onClose }
       onConfirm={remove}
       onClose={onClose}
     >
-      <p>{text.deleteWhy}</p>
+      <p>{effect}</p>
     </ConfirmDialog>
   );
 }

@@ -2,15 +2,17 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Credential } from "#sdk";
 import { may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { credentialsText as text } from "../texts/credentials.ts";
 import { text as general } from "../texts/en.ts";
-import { clockTime, dateOf } from "../texts/format.ts";
+import { dateOf } from "../texts/format.ts";
 import { containsWords } from "../texts/search.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { Menu } from "../ui/menu.tsx";
 import { useCredentials, useMembers } from "../ui/use-lists.ts";
 import { CredentialDialog, DeleteCredentialDialog } from "./credential-dialogs.tsx";
+import { usageOf } from "./credential-usage.ts";
 
 /** What the person does with a credential. Without one, they store a new one. */
 type Task = { readonly name: "write"; readonly credential?: Credential } | { readonly name: "delete"; readonly credential: Credential };
@@ -71,17 +73,28 @@ function Credentials(): JSX.Element {
           </div>
         )}
       </ListSection>
-      {task?.name === "write" && <CredentialDialog credential={task.credential} onDone={done} onClose={close} />}
-      {task?.name === "delete" && <DeleteCredentialDialog credential={task.credential} onDone={done} onClose={close} />}
+      {task?.name === "write" && (
+        <CredentialDialog
+          resource={rest.credentials}
+          name={task.credential?.name}
+          title={task.credential === undefined ? text.addTitle : text.replaceTitle(task.credential.name)}
+          onDone={done}
+          onClose={close}
+        />
+      )}
+      {task?.name === "delete" && (
+        <DeleteCredentialDialog
+          resource={rest.credentials}
+          name={task.credential.name}
+          effect={text.deleteWhy}
+          onDone={done}
+          onClose={close}
+        />
+      )}
     </>
   );
 }
 
-function factsOf({ usedBy, lastUsedAt, updatedAt }: Credential, changedBy: string): string[] {
-  const users = usedBy.map((path) => path.replace(/^agents\//, ""));
-  return [
-    users.length === 0 ? text.unused : text.usedBy(users.join(", ")),
-    lastUsedAt === undefined ? text.neverUsed : text.usedAt(clockTime(Date.parse(lastUsedAt))),
-    text.changed(dateOf(updatedAt), changedBy),
-  ];
+function factsOf(credential: Credential, changedBy: string): string[] {
+  return [...usageOf(credential), text.changed(dateOf(credential.updatedAt), changedBy)];
 }

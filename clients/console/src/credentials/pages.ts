@@ -7,3 +7,11 @@ export const credentials = page({
   position: 180,
   load: async () => (await import("./credentials-page.tsx")).CredentialsPage,
 });
+
+export const myKeys = page({
+  paths: ["settings/my-keys"],
+  title: "My keys",
+  permission: "session:read",
+  position: 110,
+  load: async () => (await import("./my-keys-page.tsx")).MyKeysPage,
+});

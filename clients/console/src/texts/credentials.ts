@@ -24,3 +24,30 @@ export const credentialsText = {
   neverUsed: "not used yet",
   changed: (date: string, by: string) => `changed ${date} by ${by}`,
 } as const;
+
+/** Texts of the page about the person's own keys and sign-ins. */
+export const myKeysText = {
+  why: "Sessions that you create use these in place of those of the tenant. Others can read and fork such a session, but only you can prompt it.",
+  keys: "Keys",
+  noKeys: "No agent takes a key.",
+  notStored: "not stored",
+  add: "Add",
+  replace: "Replace",
+  store: (name: string, isStored: boolean) => `${isStored ? "Replace" : "Add"} ${name}`,
+  keyTitle: (name: string) => `Your own ${name}`,
+  delete: (name: string) => `Delete ${name}`,
+  deleteWhy: "From their next turn on, your sessions use the key of the tenant or the operator, if there is one.",
+  signIns: "Sign-ins",
+  noSignIns: "No agent has a sign-in.",
+  notSignedIn: "Not signed in",
+  signedIn: (date: string) => `Signed in ${date}`,
+  signInTo: (name: string) => `Sign in to ${name}`,
+  signOutOf: (name: string) => `Sign out of ${name}`,
+} as const;
+
+/** Texts for the personal session of somebody else. */
+export const personalSessionText = {
+  why: "This session uses a personal key or sign-in of its creator.",
+  fork: "Continue in a fork",
+  stop: "Stop the turn",
+} as const;

@@ -149,6 +149,7 @@ export const text = {
   filesSkipped: (files: number) => `${count(files, "changed file has", "changed files have")} no stored version.`,
   sandboxStarts: "A sandbox is being prepared …",
   gatewayRestarted: "The gateway was restarted while the turn ran.",
+  useOwnKey: "Use your own key or sign-in",
   runAgain: "Run it again",
   logReplaced: "The log of this session was replaced, for example from a backup. This is its current content.",
   doneIn: (time: string) => `Done in ${time}`,

@@ -52,12 +52,16 @@ export function useIntegrations(): Listed<Integration> {
   return useListed(() => all(rest.integrations.list({ limit: PAGE })));
 }
 
-/** Loads a list again when members change, because others may change it, too, and when the person's own permissions change. */
-export function useListed<Item>(load: () => Promise<readonly Item[]>): Listed<Item> {
+/**
+ * Loads a list again when members change, because others may change it, too, and when the person's own permissions change.
+ *
+ * @param dependency a further value whose change loads it again
+ */
+export function useListed<Item>(load: () => Promise<readonly Item[]>, dependency?: unknown): Listed<Item> {
   const [changes, setChanges] = useState(0);
   const reload = () => setChanges((count) => count + 1);
   useEffect(() => client.on("member_updated", reload), []);
-  return { ...useLoaded(load, [changes, identity.value?.permissions.join()]), reload };
+  return { ...useLoaded(load, [changes, identity.value?.permissions.join(), dependency]), reload };
 }
 
 /** Returns the items of all pages. */

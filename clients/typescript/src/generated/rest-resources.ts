@@ -191,6 +191,8 @@ import type {
   SignInProvider,
   SignInProviderName,
   SignInProviderPage,
+  SignedInAgent,
+  SignedInAgentPage,
   Skill,
   SkillContent,
   SkillId,
@@ -1278,6 +1280,76 @@ export interface CredentialsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+}
+
+export interface PersonalCredentialsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface PersonalCredentialsReadParams {
+  readonly name: CredentialName;
+}
+
+export interface PersonalCredentialsWriteParams {
+  readonly name: CredentialName;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
+  readonly body: NewCredential;
+}
+
+export interface PersonalCredentialsDeleteParams {
+  readonly name: CredentialName;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
+}
+
+export interface PersonalSignInsStartParams {
+  readonly body: AgentSignInRequest;
+}
+
+export interface PersonalSignInsReadParams {
+  /** ID of the sign-in. */
+  readonly signInId: Uuid;
+}
+
+export interface PersonalSignInsSendCodeParams {
+  /** ID of the sign-in. */
+  readonly signInId: Uuid;
+  readonly body: AgentSignInCode;
+}
+
+export interface PersonalSignInsCancelParams {
+  /** ID of the sign-in. */
+  readonly signInId: Uuid;
+}
+
+export interface PersonalSignedInAgentsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface PersonalSignedInAgentsDeleteParams {
+  readonly agentType: AgentType;
+}
+
+export interface SignedInAgentsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface SignedInAgentsDeleteParams {
+  readonly agentType: AgentType;
 }
 
 export interface InvitationsListParams {
@@ -2435,7 +2507,7 @@ export class AgentsRest {
 
   /**
    * Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
-   * tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
+   * caller, else the tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
    *
    * Requires `session:create`. `GET /api/v1/agents/{agentType}/settings`.
    */
@@ -2444,8 +2516,8 @@ export class AgentsRest {
   }
 
   /**
-   * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the tenant. The
-   * provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
+   * Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the caller, else the
+   * tenant. The provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
    *
    * Requires `session:create`. `POST /api/v1/agents/{agentType}/check`.
    */
@@ -3310,6 +3382,149 @@ export class CredentialsRest {
    */
   delete(input: CredentialsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
     return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+  }
+}
+
+export class PersonalCredentialsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the caller's credentials by name.
+   *
+   * Requires `session:read`. `GET /api/v1/me/credentials`.
+   */
+  list(input: PersonalCredentialsListParams = {}, options?: RequestOptions): RestPages<CredentialPage, Credential> {
+    return this.#rest.pages<CredentialPage, Credential>({"method":"GET","path":"/api/v1/me/credentials","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Returns a credential of the caller without its value. Fails with `NOT_FOUND` if it does not exist.
+   *
+   * Requires `session:read`. `GET /api/v1/me/credentials/{name}`.
+   */
+  read(input: PersonalCredentialsReadParams, options?: RequestOptions): Promise<Answer<Credential>> {
+    return this.#rest.request<Credential>({"method":"GET","path":"/api/v1/me/credentials/{name}","body":"json"}, input, options);
+  }
+
+  /**
+   * Creates or replaces a credential of the caller. Agents that list its name in `personalCredentials` use it from their next turn on.
+   * Fails with `INVALID_MESSAGE` beyond the limit `personalCredentials`.
+   *
+   * Requires `session:create`. `PUT /api/v1/me/credentials/{name}`.
+   */
+  write(input: PersonalCredentialsWriteParams, options?: RequestOptions): Promise<Answer<Credential>> {
+    return this.#rest.request<Credential>({"method":"PUT","path":"/api/v1/me/credentials/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[200,201]}, input, options);
+  }
+
+  /**
+   * Deletes a credential of the caller. A running turn keeps its value until it ends.
+   *
+   * Requires `session:read`. `DELETE /api/v1/me/credentials/{name}`.
+   */
+  delete(input: PersonalCredentialsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+  }
+}
+
+export class PersonalSignInsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
+   * `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
+   * is cancelled.
+   *
+   * Requires `session:create`. `POST /api/v1/me/agent-sign-ins`.
+   */
+  start(input: PersonalSignInsStartParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
+    return this.#rest.request<AgentSignIn>({"method":"POST","path":"/api/v1/me/agent-sign-ins","body":"json","statuses":[202]}, input, options);
+  }
+
+  /**
+   * Returns a sign-in of the caller. Fails with `NOT_FOUND` once its gateway has ended, and some minutes after `expiresAt`.
+   *
+   * Requires `session:create`. `GET /api/v1/me/agent-sign-ins/{signInId}`.
+   */
+  read(input: PersonalSignInsReadParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
+    return this.#rest.request<AgentSignIn>({"method":"GET","path":"/api/v1/me/agent-sign-ins/{signInId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Passes a code to the agent of the caller's sign-in. Fails with `CONFLICT` unless `needsCode` is true.
+   *
+   * Requires `session:create`. `POST /api/v1/me/agent-sign-ins/{signInId}/code`.
+   */
+  sendCode(input: PersonalSignInsSendCodeParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
+    return this.#rest.request<AgentSignIn>({"method":"POST","path":"/api/v1/me/agent-sign-ins/{signInId}/code","body":"json"}, input, options);
+  }
+
+  /**
+   * Cancels a sign-in of the caller. A sign-in that has ended stays unchanged.
+   *
+   * Requires `session:create`. `POST /api/v1/me/agent-sign-ins/{signInId}/cancel`.
+   */
+  cancel(input: PersonalSignInsCancelParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
+    return this.#rest.request<AgentSignIn>({"method":"POST","path":"/api/v1/me/agent-sign-ins/{signInId}/cancel","body":"json"}, input, options);
+  }
+}
+
+export class PersonalSignedInAgentsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the agents to which the caller has signed in.
+   *
+   * Requires `session:read`. `GET /api/v1/me/signed-in-agents`.
+   */
+  list(input: PersonalSignedInAgentsListParams = {}, options?: RequestOptions): RestPages<SignedInAgentPage, SignedInAgent> {
+    return this.#rest.pages<SignedInAgentPage, SignedInAgent>({"method":"GET","path":"/api/v1/me/signed-in-agents","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Signs the caller out of an agent. Deletes the stored sign-in, without revoking it at the provider.
+   *
+   * Requires `session:read`. `DELETE /api/v1/me/signed-in-agents/{agentType}`.
+   */
+  delete(input: PersonalSignedInAgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/signed-in-agents/{agentType}","body":"none","statuses":[204]}, input, options);
+  }
+}
+
+export class SignedInAgentsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the agents that operators have signed in for all tenants. Omits sign-ins in the home folder of the gateway's user.
+   *
+   * `GET /api/v1/signed-in-agents`.
+   */
+  list(input: SignedInAgentsListParams = {}, options?: RequestOptions): RestPages<SignedInAgentPage, SignedInAgent> {
+    return this.#rest.pages<SignedInAgentPage, SignedInAgent>({"method":"GET","path":"/api/v1/signed-in-agents","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Signs an agent out for all tenants. Deletes the stored sign-in, without revoking it at the provider.
+   *
+   * `DELETE /api/v1/signed-in-agents/{agentType}`.
+   */
+  delete(input: SignedInAgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/signed-in-agents/{agentType}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -4229,6 +4444,10 @@ export class RestResources {
   readonly search: SearchRest;
   readonly signInProviders: SignInProvidersRest;
   readonly credentials: CredentialsRest;
+  readonly personalCredentials: PersonalCredentialsRest;
+  readonly personalSignIns: PersonalSignInsRest;
+  readonly personalSignedInAgents: PersonalSignedInAgentsRest;
+  readonly signedInAgents: SignedInAgentsRest;
   readonly invitations: InvitationsRest;
   readonly integrations: IntegrationsRest;
   readonly webhooks: WebhooksRest;
@@ -4273,6 +4492,10 @@ export class RestResources {
     this.search = new SearchRest(rest);
     this.signInProviders = new SignInProvidersRest(rest);
     this.credentials = new CredentialsRest(rest);
+    this.personalCredentials = new PersonalCredentialsRest(rest);
+    this.personalSignIns = new PersonalSignInsRest(rest);
+    this.personalSignedInAgents = new PersonalSignedInAgentsRest(rest);
+    this.signedInAgents = new SignedInAgentsRest(rest);
     this.invitations = new InvitationsRest(rest);
     this.integrations = new IntegrationsRest(rest);
     this.webhooks = new WebhooksRest(rest);

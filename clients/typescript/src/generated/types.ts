@@ -108,7 +108,9 @@ export interface Agent {
   pricing?: AgentPricing;
   /** Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine. */
   sandbox?: AgentSandbox;
-  /** Requirement that the agent lacks, for example a key. Absent if nothing is known to be missing. */
+  /** Names of the personal credentials that the agent uses if a member stores them. Absent if there are none. */
+  personalCredentials?: string[];
+  /** Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing. */
   problem?: string;
 }
 
@@ -2724,6 +2726,26 @@ export interface JournalData {
     /** Number of secrets. */
     count: Count;
   };
+  /** A member has created or replaced a personal credential. */
+  "personal_credential.changed": {
+    name: CredentialName;
+  };
+  /** A personal credential was deleted. */
+  "personal_credential.deleted": {
+    name: CredentialName;
+  };
+  /** A member has started to sign in to an agent. */
+  "personal_sign_in.started": {
+    agentType: AgentType;
+  };
+  /** A member has signed in to an agent. */
+  "personal_sign_in.created": {
+    agentType: AgentType;
+  };
+  /** A member has signed out of an agent. */
+  "personal_sign_in.deleted": {
+    agentType: AgentType;
+  };
   /** A service was connected. */
   "integration.connected": {
   };
@@ -4708,6 +4730,11 @@ export interface Session {
   cwd?: string;
   /** Repository in the workspace. Absent if the session began without one. */
   repository?: SessionRepository;
+  /**
+   * True once the session has used a personal key or sign-in of its creator; absent before. Requests that direct its agent then fail with
+   * `FORBIDDEN` for other members, API keys and automations. They can still read, stop, fork, archive and delete it.
+   */
+  isPersonal?: boolean;
 }
 
 /**
@@ -5051,6 +5078,21 @@ export type SignInProviderName = string;
 export interface SignInProviderPage {
   /** Items of this page. */
   items: SignInProvider[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** An agent whose sign-in the gateway has stored. */
+export interface SignedInAgent {
+  agentType: AgentType;
+  /** Time of the sign-in. The gateway does not know whether the provider still accepts it. */
+  signedInAt: Instant;
+}
+
+/** A page of signed-in agents, by agent type. */
+export interface SignedInAgentPage {
+  /** Items of this page. */
+  items: SignedInAgent[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
 }

@@ -27,9 +27,9 @@ export function testAgentEntry(args: readonly string[] = [], fields: Partial<Acp
 }
 
 /** Returns a catalogue entry for an agent that needs a sign-in, and is signed out. */
-export async function signInAgentEntry(): Promise<AcpAgent> {
+export function signInAgentEntry(): AcpAgent {
   const program = fileURLToPath(new URL("./sign-in-agent.ts", import.meta.url));
-  return { runtime: "acp", command: process.execPath, args: [program], env: { SIGN_IN_FILE: join(await temporaryFolder(), "signed-in") } };
+  return { runtime: "acp", command: process.execPath, args: [program] };
 }
 
 /** Creates the context of an agent, with its own workspace. */

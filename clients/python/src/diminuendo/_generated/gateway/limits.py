@@ -149,6 +149,9 @@ AGENT_START_TIMEOUT: Final = 120000
 AGENT_SIGN_IN_TIMEOUT: Final = 600000
 """Time within which the sign-in of an agent must be completed. In ms."""
 
+PERSONAL_CREDENTIALS: Final = 100
+"""Maximum number of personal credentials of a member. In credentials."""
+
 RETOLD_BYTES: Final = 262144
 """Maximum amount of earlier conversation that is added to the first prompt of an agent that does not know the session. The
 newest messages are included first, and only whole ones, unless the newest message alone exceeds the limit. In bytes.

@@ -222,6 +222,8 @@ from .types import (
     SignInProvider,
     SignInProviderName,
     SignInProviderPage,
+    SignedInAgent,
+    SignedInAgentPage,
     Skill,
     SkillContent,
     SkillId,
@@ -2402,7 +2404,7 @@ class AgentsOperations:
         agent_type: AgentType,
     ) -> AgentSettings:
         """Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
-        tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
+        caller, else the tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
 
         `GET /api/v1/agents/{agentType}/settings`. Requires `session:create`.
         """
@@ -2422,8 +2424,8 @@ class AgentsOperations:
         *,
         agent_type: AgentType,
     ) -> AgentCheck:
-        """Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the tenant. The
-        provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
+        """Tests whether an agent can be used. Sends a short prompt to its program or its model, with the credentials of the caller, else the
+        tenant. The provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
 
         `POST /api/v1/agents/{agentType}/check`. Requires `session:create`.
         """
@@ -5470,6 +5472,410 @@ class CredentialsOperations:
                     "if-none-match": if_none_match,
                 },
             ),
+            statuses=[204],
+        )
+        await self._requester.request(request)
+
+
+class PersonalCredentialsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> CredentialPage:
+        """Lists the caller's credentials by name.
+
+        `GET /api/v1/me/credentials`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/credentials",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: CredentialPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[Credential]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/me/credentials",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def read(
+        self,
+        *,
+        name: CredentialName,
+    ) -> Versioned[Credential]:
+        """Returns a credential of the caller without its value. Fails with `NOT_FOUND` if it does not exist.
+
+        `GET /api/v1/me/credentials/{name}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/credentials/{name}",
+            path_parameters={
+                "name": name,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def write(
+        self,
+        *,
+        name: CredentialName,
+        value: str,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> Versioned[Credential]:
+        """Creates or replaces a credential of the caller. Agents that list its name in `personalCredentials` use it from their next turn on.
+        Fails with `INVALID_MESSAGE` beyond the limit `personalCredentials`.
+
+        `PUT /api/v1/me/credentials/{name}`. Requires `session:create`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - value: Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/me/credentials/{name}",
+            path_parameters={
+                "name": name,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[200, 201],
+            body={
+                "value": value,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def delete(
+        self,
+        *,
+        name: CredentialName,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes a credential of the caller. A running turn keeps its value until it ends.
+
+        `DELETE /api/v1/me/credentials/{name}`. Requires `session:read`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/me/credentials/{name}",
+            path_parameters={
+                "name": name,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        await self._requester.request(request)
+
+
+class PersonalSignInsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def start(
+        self,
+        *,
+        agent_type: AgentType,
+        method_id: Optional[str] = None,
+    ) -> AgentSignIn:
+        """Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
+        `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
+        is cancelled.
+
+        `POST /api/v1/me/agent-sign-ins`. Requires `session:create`.
+
+        Arguments:
+
+        - method_id: One of the agent's methods; with another one the sign-in fails. Defaults to the first.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/me/agent-sign-ins",
+            statuses=[202],
+            body=gathered(
+                {
+                    "agentType": agent_type,
+                },
+                {
+                    "methodId": method_id,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    async def read(
+        self,
+        *,
+        sign_in_id: Uuid,
+    ) -> AgentSignIn:
+        """Returns a sign-in of the caller. Fails with `NOT_FOUND` once its gateway has ended, and some minutes after `expiresAt`.
+
+        `GET /api/v1/me/agent-sign-ins/{signInId}`. Requires `session:create`.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/agent-sign-ins/{signInId}",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    async def send_code(
+        self,
+        *,
+        sign_in_id: Uuid,
+        code: str,
+    ) -> AgentSignIn:
+        """Passes a code to the agent of the caller's sign-in. Fails with `CONFLICT` unless `needsCode` is true.
+
+        `POST /api/v1/me/agent-sign-ins/{signInId}/code`. Requires `session:create`.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        - code: The code that the linked page shows.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/me/agent-sign-ins/{signInId}/code",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+            body={
+                "code": code,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    async def cancel(
+        self,
+        *,
+        sign_in_id: Uuid,
+    ) -> AgentSignIn:
+        """Cancels a sign-in of the caller. A sign-in that has ended stays unchanged.
+
+        `POST /api/v1/me/agent-sign-ins/{signInId}/cancel`. Requires `session:create`.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/me/agent-sign-ins/{signInId}/cancel",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+
+class PersonalSignedInAgentsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> SignedInAgentPage:
+        """Lists the agents to which the caller has signed in.
+
+        `GET /api/v1/me/signed-in-agents`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/signed-in-agents",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: SignedInAgentPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[SignedInAgent]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/me/signed-in-agents",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def delete(
+        self,
+        *,
+        agent_type: AgentType,
+    ) -> None:
+        """Signs the caller out of an agent. Deletes the stored sign-in, without revoking it at the provider.
+
+        `DELETE /api/v1/me/signed-in-agents/{agentType}`. Requires `session:read`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/me/signed-in-agents/{agentType}",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            statuses=[204],
+        )
+        await self._requester.request(request)
+
+
+class SignedInAgentsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> SignedInAgentPage:
+        """Lists the agents that operators have signed in for all tenants. Omits sign-ins in the home folder of the gateway's user.
+
+        `GET /api/v1/signed-in-agents`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/signed-in-agents",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: SignedInAgentPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[SignedInAgent]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/signed-in-agents",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def delete(
+        self,
+        *,
+        agent_type: AgentType,
+    ) -> None:
+        """Signs an agent out for all tenants. Deletes the stored sign-in, without revoking it at the provider.
+
+        `DELETE /api/v1/signed-in-agents/{agentType}`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/signed-in-agents/{agentType}",
+            path_parameters={
+                "agentType": agent_type,
+            },
             statuses=[204],
         )
         await self._requester.request(request)
@@ -8697,6 +9103,10 @@ class GatewayOperations:
         self.search = SearchOperations(requester)
         self.sign_in_providers = SignInProvidersOperations(requester)
         self.credentials = CredentialsOperations(requester)
+        self.personal_credentials = PersonalCredentialsOperations(requester)
+        self.personal_sign_ins = PersonalSignInsOperations(requester)
+        self.personal_signed_in_agents = PersonalSignedInAgentsOperations(requester)
+        self.signed_in_agents = SignedInAgentsOperations(requester)
         self.invitations = InvitationsOperations(requester)
         self.integrations = IntegrationsOperations(requester)
         self.webhooks = WebhooksOperations(requester)

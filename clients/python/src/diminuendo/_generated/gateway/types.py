@@ -334,6 +334,10 @@ class Session(TypedDict):
     """
     repository: NotRequired[SessionRepository]
     """Repository in the workspace. Absent if the session began without one."""
+    isPersonal: NotRequired[bool]
+    """True once the session has used a personal key or sign-in of its creator; absent before. Requests that direct its agent then fail with
+    `FORBIDDEN` for other members, API keys and automations. They can still read, stop, fork, archive and delete it.
+    """
 
 
 class RunningTurn(TypedDict):
@@ -708,8 +712,10 @@ class Agent(TypedDict):
     """Price of the agent's turns. Absent if they are free."""
     sandbox: NotRequired[AgentSandbox]
     """Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine."""
+    personalCredentials: NotRequired[list[str]]
+    """Names of the personal credentials that the agent uses if a member stores them. Absent if there are none."""
     problem: NotRequired[str]
-    """Requirement that the agent lacks, for example a key. Absent if nothing is known to be missing."""
+    """Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing."""
 
 
 class AgentAccount(TypedDict):
@@ -5812,6 +5818,23 @@ class SignInProviderPage(TypedDict):
     """A page of single sign-on providers, by name."""
 
     items: list[SignInProvider]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class SignedInAgent(TypedDict):
+    """An agent whose sign-in the gateway has stored."""
+
+    agentType: AgentType
+    signedInAt: Instant
+    """Time of the sign-in. The gateway does not know whether the provider still accepts it."""
+
+
+class SignedInAgentPage(TypedDict):
+    """A page of signed-in agents, by agent type."""
+
+    items: list[SignedInAgent]
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""

@@ -1,0 +1,26 @@
+import type { JSX } from "preact";
+import { may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { attempt } from "../page/problems.ts";
+import { open } from "../page/router.ts";
+import { personalSessionText as text } from "../texts/credentials.ts";
+
+/** In place of the text field of another person's personal session: the reason, and the way to continue it. */
+export function PersonalNote({ sessionId, onStop }: { sessionId: string; onStop: (() => void) | undefined }): JSX.Element {
+  const fork = async () => open({ page: "conversation", sessionId: (await rest.sessions.fork({ sessionId, body: {} })).body.id });
+  return (
+    <p class="soft closed">
+      {text.why}
+      {may("session:create") && (
+        <button type="button" class="button" onClick={() => attempt(fork())}>
+          {text.fork}
+        </button>
+      )}
+      {onStop !== undefined && (
+        <button type="button" class="button" onClick={onStop}>
+          {text.stop}
+        </button>
+      )}
+    </p>
+  );
+}

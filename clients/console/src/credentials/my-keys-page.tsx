@@ -1,0 +1,138 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Agent } from "#sdk";
+import { SignInDialog } from "../agents/sign-in-dialog.tsx";
+import { SignOutDialog } from "../agents/sign-out-dialog.tsx";
+import { may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { agentsText } from "../texts/agents.ts";
+import { credentialsText, myKeysText as text } from "../texts/credentials.ts";
+import { dateOf } from "../texts/format.ts";
+import { ListSection } from "../ui/list-section.tsx";
+import { all, type Listed, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
+import { CredentialDialog, DeleteCredentialDialog } from "./credential-dialogs.tsx";
+import { usageOf } from "./credential-usage.ts";
+
+/** The person's own keys and sign-ins for agents. */
+export function MyKeysPage(): JSX.Element {
+  const agents = useAgents();
+  return (
+    <SettingsFrame>
+      <p class="soft">{text.why}</p>
+      <Keys agents={agents.value ?? []} />
+      <SignIns agents={agents.value ?? []} />
+    </SettingsFrame>
+  );
+}
+
+/** Lists the stored keys, and those that agents would use. */
+function Keys({ agents }: { agents: readonly Agent[] }): JSX.Element {
+  const stored = useListed(() => all(rest.personalCredentials.list({ limit: PAGE })));
+  const [task, setTask] = useState<{ readonly action: "write" | "delete"; readonly name: string } | null>(null);
+  const close = () => setTask(null);
+  const done = () => {
+    close();
+    stored.reload();
+  };
+  const offered = agents.flatMap(({ personalCredentials = [] }) => personalCredentials);
+  const names = withOffered(stored, ({ name }) => name, offered);
+  const usersOf = (name: string) =>
+    agents.flatMap(({ agentType, personalCredentials }) => (personalCredentials?.includes(name) ? agentType : []));
+  return (
+    <>
+      <ListSection title={text.keys} list={names} empty={text.noKeys} isPartial>
+        {(name) => {
+          const credential = stored.value?.find((one) => one.name === name);
+          const facts = credential === undefined ? [credentialsText.usedBy(usersOf(name).join(", ")), text.notStored] : usageOf(credential);
+          return (
+            <div key={name} class="setting wraps">
+              <div>
+                <code>{name}</code>
+                <p class="soft">{facts.join(" · ")}</p>
+              </div>
+              {may("session:create") && (
+                <button
+                  type="button"
+                  class="button"
+                  aria-label={text.store(name, credential !== undefined)}
+                  onClick={() => setTask({ action: "write", name })}
+                >
+                  {credential === undefined ? text.add : text.replace}
+                </button>
+              )}
+              {credential !== undefined && (
+                <button type="button" class="button" aria-label={text.delete(name)} onClick={() => setTask({ action: "delete", name })}>
+                  {credentialsText.delete}
+                </button>
+              )}
+            </div>
+          );
+        }}
+      </ListSection>
+      {task?.action === "write" && (
+        <CredentialDialog
+          resource={rest.personalCredentials}
+          name={task.name}
+          title={text.keyTitle(task.name)}
+          onDone={done}
+          onClose={close}
+        />
+      )}
+      {task?.action === "delete" && (
+        <DeleteCredentialDialog
+          resource={rest.personalCredentials}
+          name={task.name}
+          effect={text.deleteWhy}
+          onDone={done}
+          onClose={close}
+        />
+      )}
+    </>
+  );
+}
+
+/** Lists the agent programs, and whether the person has signed in to each. */
+function SignIns({ agents }: { agents: readonly Agent[] }): JSX.Element {
+  const stored = useListed(() => all(rest.personalSignedInAgents.list({ limit: PAGE })));
+  const [task, setTask] = useState<{ readonly action: "in" | "out"; readonly agent: Pick<Agent, "agentType" | "title"> } | null>(null);
+  const close = () => {
+    setTask(null);
+    stored.reload();
+  };
+  const programs = agents.flatMap(({ agentType, kind }) => (kind === "acp" ? agentType : []));
+  return (
+    <>
+      <ListSection title={text.signIns} list={withOffered(stored, ({ agentType }) => agentType, programs)} empty={text.noSignIns} isPartial>
+        {(agentType) => {
+          const agent = agents.find((one) => one.agentType === agentType) ?? { agentType, title: agentType };
+          const signedInAt = stored.value?.find((one) => one.agentType === agentType)?.signedInAt;
+          const [action, name, label] =
+            signedInAt === undefined
+              ? (["in", agentsText.signIn, text.signInTo(agent.title)] as const)
+              : (["out", agentsText.signOut, text.signOutOf(agent.title)] as const);
+          return (
+            <div key={agentType} class="setting wraps">
+              <div>
+                <span dir="auto">{agent.title}</span> <code class="soft">{agentType}</code>
+                <p class="soft">{signedInAt === undefined ? text.notSignedIn : text.signedIn(dateOf(signedInAt))}</p>
+              </div>
+              {(action === "out" || may("session:create")) && (
+                <button type="button" class="button" aria-label={label} onClick={() => setTask({ action, agent })}>
+                  {name}
+                </button>
+              )}
+            </div>
+          );
+        }}
+      </ListSection>
+      {task?.action === "in" && <SignInDialog agent={task.agent} isPersonal onClose={close} />}
+      {task?.action === "out" && <SignOutDialog agent={task.agent} isPersonal onClose={close} />}
+    </>
+  );
+}
+
+/** Returns the sorted names of a list's items, together with those that the person can add. */
+function withOffered<Item>(list: Listed<Item>, nameOf: (item: Item) => string, offered: readonly string[]): Listed<string> {
+  return { ...list, value: list.value === null ? null : [...new Set([...list.value.map(nameOf), ...offered])].sort() };
+}

@@ -1,0 +1,136 @@
+import { randomUUID } from "node:crypto";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { EncryptedColumn } from "../../core/modules/module.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Person } from "../../core/request/membership.ts";
+import { checkPreconditions, found, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
+import type { SealedSecrets, SecretOwner } from "../../core/security/sealed-secrets.ts";
+import { type Columns, fromRows, type Row } from "../../core/storage/columns.ts";
+import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { USE_INTERVAL_MS } from "./credentials.ts";
+
+/** A credential of a member. */
+export interface PersonalCredential {
+  /** Changes with the value, but not if the value is encrypted again. */
+  readonly id: string;
+  readonly name: string;
+  readonly sealed: string;
+  /** Unix milliseconds. */
+  readonly updatedAt: number;
+  /** Unix milliseconds; null if it was never used. */
+  readonly lastUsedAt: number | null;
+}
+
+export interface PersonalCredentialsOptions {
+  readonly storage: Pick<Storage, "query" | "transact">;
+  readonly secrets: SealedSecrets;
+  readonly now: () => number;
+  readonly log: Logger;
+}
+
+export const PERSONAL_SECRETS: EncryptedColumn = { table: "personal_credentials", column: "value", path: "me/credentials", names: "id" };
+
+const COLUMNS: Columns<PersonalCredential> = {
+  id: "id",
+  name: "name",
+  sealed: "value",
+  updatedAt: "updated_at",
+  lastUsedAt: "last_used_at",
+};
+
+/** The table `personal_credentials`. */
+export class PersonalCredentials {
+  readonly #options: PersonalCredentialsOptions;
+
+  constructor(options: PersonalCredentialsOptions) {
+    this.#options = options;
+  }
+
+  /** Lists the credentials of a person by name. */
+  async list({ tenantId, userId }: Person): Promise<PersonalCredential[]> {
+    const sql = "SELECT * FROM personal_credentials WHERE user_id = ? ORDER BY name";
+    return fromRows(COLUMNS, await this.#options.storage.query<Row>({ kind: "registry", tenantId }, sql, [userId]));
+  }
+
+  async read(person: Person, name: string): Promise<PersonalCredential | null> {
+    return (await this.list(person)).find((credential) => credential.name === name) ?? null;
+  }
+
+  /** Returns the value of a credential, and records its use in the background. @throws SealedSecretError */
+  async use(tenantId: string, { id, sealed, lastUsedAt }: PersonalCredential): Promise<string> {
+    const { storage, secrets, now, log } = this.#options;
+    const value = await secrets.open(ownerOf(tenantId, id), sealed);
+    if (now() - (lastUsedAt ?? 0) < USE_INTERVAL_MS) return value;
+    storage
+      .transact({ kind: "registry", tenantId }, [
+        { sql: "UPDATE personal_credentials SET last_used_at = ? WHERE id = ?", params: [now(), id] },
+      ])
+      .catch((error: unknown) => log.warn({ tenantId, error }, "failed to record the use of a credential"));
+    return value;
+  }
+
+  /** Creates or replaces a credential. @throws GatewayError INVALID_MESSAGE, VERSION_CONFLICT, PRECONDITION_FAILED */
+  async write(person: Person, { name, value }: { name: string; value: string }, preconditions: Preconditions, origin: Origin) {
+    const { storage, secrets, now } = this.#options;
+    const { tenantId, userId } = person;
+    const id = randomUUID();
+    const sealed = await secrets.seal(ownerOf(tenantId, id), value);
+    return retryOnConflict(async () => {
+      const all = await this.list(person);
+      const current = all.find((credential) => credential.name === name);
+      checkPreconditions(preconditions, current?.id ?? null, "credential");
+      if (current === undefined && all.length >= LIMITS.personalCredentials) {
+        throw new GatewayError("INVALID_MESSAGE", `The maximum of ${LIMITS.personalCredentials} credentials is reached. Delete one first.`);
+      }
+      const written: PersonalCredential = { id, name, sealed, updatedAt: now(), lastUsedAt: current?.lastUsedAt ?? null };
+      const states = { before: current === undefined ? null : { name }, after: { name } };
+      await storage.transact({ kind: "registry", tenantId }, [
+        current === undefined ? insertion(userId, written) : replacement(current.id, written),
+        journalEntry(origin, { type: "personal_credential.changed", subject: `members/${userId}`, data: { name }, ...states }),
+      ]);
+      return { credential: written, isNew: current === undefined };
+    });
+  }
+
+  /** @throws GatewayError NOT_FOUND, VERSION_CONFLICT, PRECONDITION_FAILED */
+  async delete(person: Person, name: string, preconditions: Preconditions, origin: Origin): Promise<void> {
+    const { tenantId, userId } = person;
+    await retryOnConflict(async () => {
+      const { id } = found(await this.read(person, name), "credential");
+      checkPreconditions(preconditions, id, "credential");
+      await this.#options.storage.transact({ kind: "registry", tenantId }, [
+        { sql: "DELETE FROM personal_credentials WHERE id = ?", params: [id], expectChanges: 1 },
+        journalEntry(origin, {
+          type: "personal_credential.deleted",
+          subject: `members/${userId}`,
+          data: { name },
+          before: { name },
+          after: null,
+        }),
+      ]);
+    });
+  }
+}
+
+/** Returns the statement that deletes all credentials of a member. */
+export function deleteCredentialsOf(userId: string): Statement {
+  return { sql: "DELETE FROM personal_credentials WHERE user_id = ?", params: [userId] };
+}
+
+function insertion(userId: string, { id, name, sealed, updatedAt }: PersonalCredential): Statement {
+  const sql = `INSERT OR IGNORE INTO personal_credentials (id, user_id, name, value, updated_at)
+    SELECT ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM personal_credentials WHERE user_id = ?) < ?`;
+  return { sql, params: [id, userId, name, sealed, updatedAt, userId, LIMITS.personalCredentials], expectChanges: 1 };
+}
+
+function replacement(formerId: string, { id, sealed, updatedAt }: PersonalCredential): Statement {
+  const sql = "UPDATE personal_credentials SET id = ?, value = ?, updated_at = ? WHERE id = ?";
+  return { sql, params: [id, sealed, updatedAt, formerId], expectChanges: 1 };
+}
+
+function ownerOf(tenantId: string, id: string): SecretOwner {
+  return { tenantId, name: `${PERSONAL_SECRETS.path}/${id}` };
+}

@@ -1,0 +1,85 @@
+import { mkdir, readdir, rename, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
+import type { Person } from "../../core/request/membership.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { removeTree } from "../../core/storage/remove-tree.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+
+/** The stored sign-in of an agent. */
+export interface StoredSignIn {
+  readonly agentType: string;
+  /** Unix milliseconds. */
+  readonly signedInAt: number;
+  /** Absolute path of its files, which are laid out as in a home folder. */
+  readonly folder: string;
+}
+
+/** Name of a sign-in's folder: the agent type, the time, and a suffix while it is being written. */
+const FOLDER_NAME = /^(.+)@(\d+)(\.new)?$/;
+
+/**
+ * The sign-ins of members and of the gateway. They are plain files, because agents rewrite them when they refresh a token. Each sign-in has
+ * a new folder, so that an agent that still runs with the former one cannot overwrite it. An owner of null means the gateway.
+ */
+export class SignInStore {
+  readonly #layout: Layout;
+  readonly #now: () => number;
+
+  constructor(layout: Layout, now: () => number) {
+    this.#layout = layout;
+    this.#now = now;
+  }
+
+  /** Lists the newest sign-in of each agent. */
+  async list(owner: Person | null): Promise<StoredSignIn[]> {
+    const complete = (await this.#folders(owner)).filter(({ isComplete }) => isComplete);
+    return [...new Map(complete.map((signIn) => [signIn.agentType, signIn])).values()];
+  }
+
+  async find(owner: Person | null, agentType: string): Promise<StoredSignIn | null> {
+    return (await this.list(owner)).find((signIn) => signIn.agentType === agentType) ?? null;
+  }
+
+  /** Stores a sign-in in place of earlier ones. */
+  async write(owner: Person | null, agentType: string, files: SignInFiles): Promise<void> {
+    const earlier = (await this.#folders(owner)).filter((signIn) => signIn.agentType === agentType);
+    const time = Math.max(this.#now(), ...earlier.map(({ signedInAt }) => signedInAt + 1));
+    const folder = join(this.#rootOf(owner), `${agentType}@${time}`);
+    for (const [name, content] of files) {
+      const path = join(`${folder}.new`, name);
+      await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+      await writeFile(path, content, { mode: 0o600, flush: true });
+    }
+    await rename(`${folder}.new`, folder);
+    for (const signIn of earlier) await removeTree(signIn.folder);
+  }
+
+  /** Deletes the sign-in of an agent. Returns false if there is none. */
+  async delete(owner: Person | null, agentType: string): Promise<boolean> {
+    const found = (await this.#folders(owner)).filter((signIn) => signIn.agentType === agentType);
+    for (const { folder } of found) await removeTree(folder);
+    return found.some(({ isComplete }) => isComplete);
+  }
+
+  /** Deletes the sign-ins that a person has made up to a time in Unix milliseconds. */
+  async deleteUntil(person: Person, time: number): Promise<void> {
+    for (const { signedInAt, folder } of await this.#folders(person)) if (signedInAt <= time) await removeTree(folder);
+  }
+
+  /** Returns all folders, oldest first, including those that a crash has left. */
+  async #folders(owner: Person | null): Promise<(StoredSignIn & { readonly isComplete: boolean })[]> {
+    const root = this.#rootOf(owner);
+    const found = ((await readdir(root).catch(nullIfMissing)) ?? []).flatMap((name) => {
+      const [, agentType, time, suffix] = FOLDER_NAME.exec(name) ?? [];
+      return agentType === undefined
+        ? []
+        : { agentType, signedInAt: Number(time), folder: join(root, name), isComplete: suffix === undefined };
+    });
+    return found.sort((one, other) => one.signedInAt - other.signedInAt);
+  }
+
+  #rootOf(owner: Person | null): string {
+    return owner === null ? this.#layout.signIns : this.#layout.personalSignIns(owner.tenantId, owner.userId);
+  }
+}

@@ -1,0 +1,3 @@
+import { testStoredSignIns } from "./testing/sign-in-tests.ts";
+
+testStoredSignIns("off");

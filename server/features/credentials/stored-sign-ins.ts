@@ -1,0 +1,108 @@
+import { AgentError } from "../../agents/runtime/agent-runtime.ts";
+import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
+import { addJob } from "../../core/jobs/add-job.ts";
+import type { JobDefinition, JobType } from "../../core/jobs/job.ts";
+import type { PlatformDatabase } from "../../core/platform/platform-database.ts";
+import { platformEvent } from "../../core/platform/platform-entry.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { Person } from "../../core/request/membership.ts";
+import { eventEntry } from "../../core/storage/journal-entry.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { SignInChange, SignInKeeper } from "../../sessions/agent/agent-sign-ins.ts";
+import type { SignInStore, StoredSignIn } from "./sign-in-store.ts";
+
+interface Removal {
+  readonly userId: string;
+  /** Unix milliseconds. A member who has joined again keeps later sign-ins. */
+  readonly removedAt: number;
+}
+
+const REMOVAL_JOB: JobType<Removal> = "credential.remove_personal";
+
+export interface StoredSignInsOptions {
+  readonly store: SignInStore;
+  readonly storage: Pick<Storage, "transact">;
+  readonly platform: PlatformDatabase;
+  readonly isMember: (person: Person) => Promise<boolean>;
+  /**
+   * Called when a sign-in has changed.
+   *
+   * @param owner null for the gateway
+   * @param agentTypes undefined for all
+   */
+  readonly onChange: (owner: Person | null, agentTypes?: readonly string[]) => Promise<void>;
+  readonly now: () => number;
+}
+
+/** Changes the stored sign-ins, and records that in the journal of the tenant or the operators. */
+export class StoredSignIns implements SignInKeeper {
+  readonly #options: StoredSignInsOptions;
+
+  constructor(options: StoredSignInsOptions) {
+    this.#options = options;
+  }
+
+  /** Deletes the sign-ins of a removed member, and takes their keys from running agents. */
+  readonly removalJob: JobDefinition<Removal> = {
+    type: REMOVAL_JOB,
+    timeLimit: 60_000,
+    removeWhenDone: true,
+    run: async ({ userId, removedAt }, { tenantId }) => {
+      await this.#options.store.deleteUntil({ tenantId, userId }, removedAt);
+      await this.#options.onChange({ tenantId, userId });
+    },
+  };
+
+  /** Returns the statements that schedule `removalJob`. */
+  scheduleRemoval(userId: string): Statement[] {
+    return addJob({ type: REMOVAL_JOB, input: { userId, removedAt: this.#options.now() } });
+  }
+
+  list(owner: Person | null): Promise<StoredSignIn[]> {
+    return this.#options.store.list(owner);
+  }
+
+  async recordStart({ owner, agentType, origin }: SignInChange): Promise<void> {
+    const { storage, platform, now } = this.#options;
+    const draft = { type: "agent.sign_in_started", subject: `agents/${agentType}`, data: {} } as const;
+    if (owner === null) return void (await platform.transact([platformEvent(origin, draft, now())]));
+    const entry = eventEntry(origin, { type: "personal_sign_in.started", subject: `members/${owner.userId}`, data: { agentType } });
+    await storage.transact({ kind: "registry", tenantId: owner.tenantId }, [entry]);
+  }
+
+  async keep(change: SignInChange, files: SignInFiles): Promise<void> {
+    const { store, isMember } = this.#options;
+    const { owner, agentType } = change;
+    if (owner !== null && !(await isMember(owner))) {
+      throw new AgentError({ code: "AGENT_UNAVAILABLE", message: "You are no longer a member of the tenant." }, { isSafe: true });
+    }
+    await store.write(owner, agentType, files);
+    await this.#changed(change, "created");
+  }
+
+  /** @throws GatewayError NOT_FOUND */
+  async signOut(change: SignInChange): Promise<void> {
+    if (!(await this.#options.store.delete(change.owner, change.agentType))) {
+      throw new GatewayError("NOT_FOUND", "No sign-in of this agent is stored.");
+    }
+    await this.#changed(change, "deleted");
+  }
+
+  async #changed({ owner, agentType, origin }: SignInChange, how: "created" | "deleted"): Promise<void> {
+    const { storage, platform, onChange, now } = this.#options;
+    await onChange(owner, [agentType]);
+    if (owner === null) {
+      const type = how === "created" ? "agent.signed_in" : "agent.signed_out";
+      return void (await platform.transact([platformEvent(origin, { type, subject: `agents/${agentType}`, data: {} }, now())]));
+    }
+    const states = how === "created" ? { before: null, after: { agentType } } : { before: { agentType }, after: null };
+    const entry = eventEntry(origin, {
+      type: `personal_sign_in.${how}`,
+      subject: `members/${owner.userId}`,
+      data: { agentType },
+      ...states,
+    });
+    await storage.transact({ kind: "registry", tenantId: owner.tenantId }, [entry]);
+  }
+}

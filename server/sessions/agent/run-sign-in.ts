@@ -1,0 +1,101 @@
+import { randomUUID } from "node:crypto";
+import { mkdir } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { knownAgentOf } from "../../agents/known-agents.ts";
+import { modelKeyNames } from "../../agents/personal-credential-names.ts";
+import { AgentError, type AgentEvent, type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
+import { type SignInContext, type SignInFiles, signInRuntime } from "../../agents/runtime/sign-in-context.ts";
+import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
+import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import type { Person } from "../../core/request/membership.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { removeTree } from "../../core/storage/remove-tree.ts";
+import { newRecord } from "../session-record.ts";
+import { failureOf } from "./agent-failure.ts";
+import type { SessionHomes } from "./session-homes.ts";
+import { SignInHome } from "./sign-in-home.ts";
+
+export interface SignInRunOptions {
+  readonly catalogue: Pick<AgentCatalogue, "driven">;
+  readonly sandboxPolicy: Pick<SandboxPolicy, "isolationOf">;
+  readonly homes: Pick<SessionHomes, "provide">;
+  readonly layout: Layout;
+  readonly log: Logger;
+}
+
+/** A sign-in, and the person who answers it. */
+export interface SignInRun extends Pick<SignInContext, "methodId" | "signal" | "report" | "readCodes"> {
+  readonly agentType: string;
+  readonly caller: Person;
+  /** Whether it is for the caller's own sessions instead of all tenants. */
+  readonly isPersonal: boolean;
+}
+
+/**
+ * Signs an agent in, in a sandbox like that of its sessions and with a scratch home. Returns the files of the sign-in. There are none if
+ * the agent keeps it elsewhere, which only a sign-in for all tenants may do.
+ *
+ * @throws AgentError
+ */
+export async function runSignIn(options: SignInRunOptions, run: SignInRun): Promise<SignInFiles> {
+  const { catalogue, layout, log } = options;
+  const { agentType, isPersonal } = run;
+  const { runtime, entry } = catalogue.driven(agentType);
+  const id = randomUUID();
+  const workspace = layout.workspace(id);
+  let notice = "";
+  try {
+    const provisions = await provide(options, run, id);
+    const { environment, home } = provisions;
+    if (isPersonal && entry !== undefined && knownAgentOf(entry) === undefined && environment["HOME"] !== home.path) throw notPrivate();
+    const scratch = await SignInHome.open(home.path);
+    const report = (event: AgentEvent) => {
+      if (event.type === "agent.notice") notice ||= `${event.title} ${event.description ?? ""}`.trim();
+    };
+    const sandbox = createSandbox({
+      entry,
+      provisions,
+      workspace,
+      report,
+      warn: (message, detail) => log.warn({ agentType, ...detail }, message),
+    });
+    await signInRuntime(runtime, { ...run, sandbox, workspace, environment }).finally(() => sandbox.close());
+    const files = await scratch.signInFiles(entry);
+    if (isPersonal && files.size === 0) throw notPrivate();
+    return files;
+  } catch (error) {
+    if (notice === "") throw error;
+    // A host that the sandbox has rejected may be the cause.
+    const { code, message } = failureOf(error, "AGENT_UNAVAILABLE");
+    throw new AgentError({ code, message: `${message}\n${notice}` }, { isSafe: true });
+  } finally {
+    await removeTree(layout.session(id)).catch((error: unknown) => log.warn({ error }, "removing the home of a sign-in failed"));
+  }
+}
+
+/** Prepares a home without keys and sign-ins. It has the caller's own package cache, which no other member can change. */
+async function provide(
+  { catalogue, sandboxPolicy, homes, layout }: SignInRunOptions,
+  { agentType, caller, signal }: SignInRun,
+  id: string,
+) {
+  const [workspace, path] = [layout.workspace(id), resolve(layout.home(id))];
+  await mkdir(workspace, { recursive: true });
+  await mkdir(path, { mode: 0o700 });
+  const session = newRecord(id, { agentType, name: "", projectId: null, metadata: {}, cwd: null, createdBy: caller.userId }, 0);
+  const starting = { tenantId: caller.tenantId, session, workspace, signal, filesPlaced: async () => undefined };
+  const isolation = sandboxPolicy.isolationOf(agentType);
+  const signInFolder = join(layout.session(id), "no-sign-in");
+  const given = await homes.provide(starting, { ...NO_PROVISIONS, isolation, isPersonal: true, signInFolder });
+  const withoutKeys = Object.fromEntries(modelKeyNames(catalogue.driven(agentType).entry).map((name) => [name, ""]));
+  const environment: AgentProvisions["environment"] = { HOME: path, ...given.environment, ...withoutKeys };
+  // Without `signIns`, the files stay in the home when the sandbox closes.
+  return { ...NO_PROVISIONS, isolation, environment, home: { path, mounts: given.home?.mounts ?? [] } };
+}
+
+function notPrivate(): AgentError {
+  const message = "The agent does not keep its sign-in in a private home folder, so it cannot be personal. Store a key instead.";
+  return new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
+}
