@@ -2,7 +2,7 @@ import { lstat, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
-import { GitError, gitFailure, runGit } from "./run-git.ts";
+import { GitError, gitFailure, runGit } from "../../../sessions/git/run-git.ts";
 
 export interface CloneOptions {
   /** URL that becomes the remote `origin`. */

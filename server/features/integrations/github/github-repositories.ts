@@ -10,6 +10,7 @@ import { untilAborted } from "../../../../packages/async/timeout.ts";
 import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-runtime.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import type { StartingSession } from "../../../sessions/agent/provisions.ts";
+import { GitError } from "../../../sessions/git/run-git.ts";
 import type { SessionKey } from "../../../sessions/owners/owner-calls.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
@@ -20,7 +21,6 @@ import type { GithubIntegration } from "./github-integration.ts";
 import { pullRequestOf } from "./github-views.ts";
 import { push } from "./push.ts";
 import { RepositoryClones, type RepositoryClonesOptions } from "./repository-clones.ts";
-import { GitError } from "./run-git.ts";
 import { defaultBranchOf, isUsableBranch, type SessionBranches } from "./session-branches.ts";
 
 export interface GithubRepositoriesOptions extends RepositoryClonesOptions {

@@ -3,7 +3,7 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { openInside, resolveInside } from "../../../files/workspace/workspace-path.ts";
-import { gitFailure, runGit } from "./run-git.ts";
+import { gitFailure, runGit } from "../../../sessions/git/run-git.ts";
 
 /** Prefix of the line by which `git push --porcelain` reports a branch that has the commit already. */
 const UP_TO_DATE = "=\t";

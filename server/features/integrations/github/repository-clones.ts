@@ -11,12 +11,12 @@ import { whenNotHeld } from "../../../core/util/work-guard.ts";
 import { moveToWorkspace } from "../../../files/workspace/workspace.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { readMember } from "../../../identity/people/members/member-store.ts";
+import { GitError } from "../../../sessions/git/run-git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { clone } from "./clone.ts";
 import { cloneUrl, gitEnvironment, gitHostOf } from "./git-address.ts";
 import type { GitProxy } from "./git-proxy.ts";
 import type { GithubIntegration } from "./github-integration.ts";
-import { GitError } from "./run-git.ts";
 
 export interface RepositoryClonesOptions {
   readonly github: Pick<GithubIntegration, "access">;

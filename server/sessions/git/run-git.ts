@@ -1,7 +1,7 @@
 import { createInterface } from "node:readline";
-import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
-import { ProcessGroup } from "../../../agents/process/process-group.ts";
-import { safeMessage } from "../../../core/security/error-message.ts";
+import { minimalEnvironment } from "../../agents/process/process-environment.ts";
+import { ProcessGroup } from "../../agents/process/process-group.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
 
 /** Git cannot do its work. The message is safe for clients. */
 export class GitError extends Error {
