@@ -2,6 +2,7 @@ import type { SessionRepository } from "../../../generated/gateway/types.ts";
 import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
 import { restrictedRequest } from "../../core/security/restricted-fetch.ts";
 import { isResponsible } from "../../core/util/responsible.ts";
+import { GitSandboxes } from "../../sessions/git/git-sandboxes.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import { CheckoutsOperations } from "./github/checkouts-operations.ts";
 import { GitProxy } from "./github/git-proxy.ts";
@@ -19,7 +20,7 @@ export const INTEGRATION_SECRETS: EncryptedColumn = { table: "integrations", col
 /** @param changed see `GithubRepositoriesOptions` */
 export function integrationsModule(
   { storage, gateways, gate, config, secrets, log, now }: ModuleContext,
-  { directory, owners, provisions }: SessionParts,
+  { directory, owners, provisions, sandboxPolicy }: SessionParts,
   changed: (tenantId: string, sessionId: string, repository: SessionRepository) => Promise<void>,
 ) {
   const store = new IntegrationStore(storage, secrets);
@@ -41,6 +42,7 @@ export function integrationsModule(
     github,
     proxy,
     branches,
+    sandboxes: new GitSandboxes({ layout: storage.layout, policy: sandboxPolicy, log }),
     storage,
     recordOf,
     changed,

@@ -1,6 +1,8 @@
-import { createInterface } from "node:readline";
+import type { Readable } from "node:stream";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
-import { ProcessGroup } from "../../agents/process/process-group.ts";
+import type { Command, RunningProcess } from "../../agents/process/process-group.ts";
+import type { Sandbox } from "../../agents/process/sandbox.ts";
+import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 
 /** Git cannot do its work. The message is safe for clients. */
@@ -12,7 +14,7 @@ export interface GitOptions {
   readonly cwd: string;
   readonly environment: Readonly<Record<string, string>>;
   readonly signal: AbortSignal;
-  /** Receives each line of the output to standard error. Lines for which it returns true are not part of the result. */
+  /** Receives each line of the output. Lines for which it returns true are not part of the result. */
   readonly onLine?: (line: string) => boolean;
 }
 
@@ -28,30 +30,39 @@ const ISOLATED = {
 const GRACE_MS = 1000;
 /** Maximum number of lines that are returned. A server can send any number of them. */
 const MAX_LINES = 200;
+/** Maximum length of a line, in UTF-16 code units. The rest is dropped. */
+const MAX_LINE_LENGTH = 8192;
 
-/** Runs git in the gateway. Returns its exit code and the end of its output. @throws GitError if it is not installed */
+/**
+ * Runs git in a sandbox of `GitSandboxes`. Returns its exit code and the end of its output, which is untrusted. Without isolation, git
+ * has the gateway's rights: never let it read the configuration of a workspace's repository, which can name programs.
+ *
+ * @throws GitError if it cannot be started, or is killed
+ */
 export async function runGit(
+  sandbox: Pick<Sandbox, "start">,
   args: readonly string[],
   { cwd, environment, signal, onLine = () => false }: GitOptions,
-): Promise<{ readonly exitCode: number | null; readonly lines: readonly string[] }> {
+): Promise<{ readonly exitCode: number; readonly lines: readonly string[] }> {
   signal.throwIfAborted();
   const env = { ...minimalEnvironment(process.env), ...environment, ...ISOLATED };
-  const git = await start({ command: "git", args, cwd, env, shell: false });
+  const git = await start(sandbox, { command: "git", args, cwd, env, shell: false });
   const stop = () => void git.end(GRACE_MS);
   // In a cluster, the start may have waited for the guard.
   if (signal.aborted) stop();
   else signal.addEventListener("abort", stop);
   const lines: string[] = [];
-  const read = async (input: NodeJS.ReadableStream) => {
-    // Progress ends with a carriage return.
-    for await (const line of createInterface({ input })) {
+  const read = async (output: Readable) => {
+    for await (const line of linesOf(output)) {
       if (!onLine(line)) lines.push(line);
       if (lines.length > MAX_LINES) lines.shift();
     }
   };
-  const [{ exitCode }] = await Promise.all([git.ended, read(git.stderr), read(git.stdout)]);
+  // The output breaks off if the sandbox ends.
+  const [{ exitCode }] = await Promise.all([git.ended, Promise.allSettled([read(git.stderr), read(git.stdout)])]);
   signal.removeEventListener("abort", stop);
   signal.throwIfAborted();
+  if (exitCode === null) throw new GitError("Git was stopped, for example by a limit of the session's sandbox.");
   return { exitCode, lines };
 }
 
@@ -61,11 +72,25 @@ export function gitFailure(summary: string, lines: readonly string[]): string {
   return safeMessage(`${summary} ${reasons.join(" ")}`);
 }
 
-async function start(command: Parameters<typeof ProcessGroup.start>[0]): Promise<ProcessGroup> {
+async function start(sandbox: Pick<Sandbox, "start">, command: Command): Promise<RunningProcess> {
   try {
-    return await ProcessGroup.start(command);
+    return await sandbox.start(command);
   } catch (error) {
+    if (error instanceof AgentError) throw new GitError(safeMessage(error.message));
     if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
-    throw new GitError("Git is not installed on the gateway's machine. Install it, and try again.");
+    throw new GitError(
+      "Git is not installed on the gateway's machine. Install it, also in the image of a sandbox that has one, and try again.",
+    );
   }
+}
+
+/** Yields the lines that are not empty. Those of progress end with a carriage return. */
+async function* linesOf(output: Readable): AsyncGenerator<string> {
+  let begun = "";
+  for await (const text of output.setEncoding("utf8")) {
+    const lines = `${begun}${text}`.split(/[\r\n]/).map((line) => line.slice(0, MAX_LINE_LENGTH));
+    begun = lines.pop() ?? "";
+    yield* lines.filter((line) => line !== "");
+  }
+  if (begun !== "") yield begun;
 }

@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+import { NoSandbox } from "../../../agents/process/no-sandbox.ts";
 import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
 import { GITHUB_TOKEN, MockGithub } from "../../../test/fixtures/mock-github.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
@@ -25,6 +26,7 @@ async function prepared(changed: Partial<CloneOptions> = {}) {
   const { url } = await proxy.open("acme", "session", REPOSITORY);
   const parent = await temporaryFolder();
   const options: CloneOptions = {
+    sandbox: new NoSandbox(),
     url: cloneUrl(github.url, REPOSITORY),
     environment: gitEnvironment(url, github.url, REPOSITORY),
     ref: "main",

@@ -1,10 +1,12 @@
 import { lstat, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import type { Sandbox } from "../../../agents/process/sandbox.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { GitError, gitFailure, runGit } from "../../../sessions/git/run-git.ts";
 
 export interface CloneOptions {
+  readonly sandbox: Sandbox;
   /** URL that becomes the remote `origin`. */
   readonly url: string;
   /** Variables by which git finds the proxy. */
@@ -13,7 +15,7 @@ export interface CloneOptions {
   readonly ref: string;
   /** Name and address for commits in the clone. */
   readonly author: string;
-  /** Folder that does not exist yet. */
+  /** Folder that does not exist yet, in one that the sandbox can write. */
   readonly folder: string;
   readonly maxBytes: number;
   readonly timeoutMs: number;
@@ -68,12 +70,13 @@ async function cloneBranch(options: CloneOptions, signal: AbortSignal): Promise<
 /** Runs `git clone`. Returns null if it has succeeded, else its output. @param mustSay a line without which the result does not count */
 async function gitClone(
   args: readonly string[],
-  { url, environment, author, folder, onProgress }: CloneOptions,
+  { sandbox, url, environment, author, folder, onProgress }: CloneOptions,
   signal: AbortSignal,
   mustSay: (line: string) => boolean = () => true,
 ): Promise<readonly string[] | null> {
   const identity = ["--config", `user.name=${author}`, "--config", `user.email=${author}`];
   const { exitCode, lines } = await runGit(
+    sandbox,
     ["clone", "--progress", "--template=", "--no-recurse-submodules", ...identity, ...args, "--", url, folder],
     {
       cwd: join(folder, ".."),

@@ -32,6 +32,7 @@ export interface GithubRepositoriesOptions extends RepositoryClonesOptions {
 
 /** A commit in the workspace of a session. */
 interface PushSource extends SessionKey {
+  readonly agentType: string;
   readonly repository: Repository;
   readonly commit: string;
   readonly signal: AbortSignal;
@@ -144,7 +145,7 @@ export class GithubRepositories implements SessionRepositories {
     const base = wanted ?? ref;
     let head = defaultBranchOf(session.id);
     if (base === head) throw invalidField("/base", "must not be the branch of the session");
-    const source = { tenantId, sessionId: session.id, repository: { owner, name }, commit, signal };
+    const source = { tenantId, sessionId: session.id, agentType: session.agentType, repository: { owner, name }, commit, signal };
     const isCandidate = branch !== undefined && branch !== ref && branch !== base && isUsableBranch(branch);
     if (isCandidate && (await this.#push(source, branch, !(await this.#isOwnBranch(source, branch))))) head = branch;
     else await this.#push(source, head, false);
@@ -173,21 +174,19 @@ export class GithubRepositories implements SessionRepositories {
   }
 
   /** Pushes through the proxy. See `push`. */
-  async #push({ tenantId, sessionId, repository, commit, signal }: PushSource, branch: string, onlyNew: boolean): Promise<boolean> {
-    const { github, proxy, storage } = this.#options;
+  async #push(
+    { tenantId, sessionId, agentType, repository, commit, signal }: PushSource,
+    branch: string,
+    onlyNew: boolean,
+  ): Promise<boolean> {
+    const { github, proxy, sandboxes } = this.#options;
     const host = gitHostOf(await github.access(tenantId));
-    const { url: proxyUrl } = await proxy.open(tenantId, sessionId, repository);
+    const { url: proxyUrl, listener } = await proxy.open(tenantId, sessionId, repository);
+    const [url, environment] = [cloneUrl(host, repository), gitEnvironment(proxyUrl, host, repository)];
     try {
-      return await push({
-        workspace: storage.layout.workspace(sessionId),
-        temporary: storage.layout.session(sessionId),
-        url: cloneUrl(host, repository),
-        environment: gitEnvironment(proxyUrl, host, repository),
-        commit,
-        branch,
-        onlyNew,
-        signal,
-      });
+      return await sandboxes.use({ id: sessionId, agentType }, { gitProxy: listener }, (place) =>
+        push(place, { url, environment, commit, branch, onlyNew, signal }),
+      );
     } catch (error) {
       if (error instanceof GitError) throw new GatewayError("INVALID_STATE", error.message);
       if (error instanceof GatewayError) throw new GatewayError(error.code, error.message.replaceAll(proxyUrl, host));

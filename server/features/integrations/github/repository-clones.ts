@@ -1,5 +1,4 @@
-import { randomUUID } from "node:crypto";
-import { access, mkdir, readdir, rename, rm } from "node:fs/promises";
+import { lstat, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { type BulkheadPolicy, bulkhead } from "cockatiel";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
@@ -8,9 +7,9 @@ import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { whenNotHeld } from "../../../core/util/work-guard.ts";
-import { moveToWorkspace } from "../../../files/workspace/workspace.ts";
-import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
+import { moveToWorkspace, statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { readMember } from "../../../identity/people/members/member-store.ts";
+import type { GitSandboxes } from "../../../sessions/git/git-sandboxes.ts";
 import { GitError } from "../../../sessions/git/run-git.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { clone } from "./clone.ts";
@@ -21,6 +20,7 @@ import type { GithubIntegration } from "./github-integration.ts";
 export interface RepositoryClonesOptions {
   readonly github: Pick<GithubIntegration, "access">;
   readonly proxy: GitProxy;
+  readonly sandboxes: Pick<GitSandboxes, "use">;
   readonly storage: Storage;
   /** Returns the record of a session. @throws GatewayError SESSION_NOT_FOUND */
   readonly recordOf: (tenantId: string, sessionId: string) => Promise<SessionRecord>;
@@ -39,8 +39,6 @@ interface RunningClone {
 const CLONES_AT_ONCE = 4;
 /** Steps of the progress that people see, in percent. */
 const STEP = 5;
-/** Name prefix of folders with incomplete clones, beside the workspace. */
-const INCOMPLETE = "clone-";
 const CANCELLED = "Cloning the repository was cancelled.";
 
 /** Clones the repositories of sessions into their workspaces, and reports the progress. */
@@ -98,7 +96,8 @@ export class RepositoryClones {
   async #cloneAndReport(tenantId: string, sessionId: string, signal: AbortSignal): Promise<string | null> {
     const { recordOf, changed, log } = this.#options;
     try {
-      const { repository, createdBy } = await recordOf(tenantId, sessionId);
+      const session = await recordOf(tenantId, sessionId);
+      const { repository } = session;
       if (repository === null) return null;
       const { owner, name, ref } = repository;
       const cloning = { owner, name, ref, state: "cloning" } as const;
@@ -111,7 +110,7 @@ export class RepositoryClones {
           if (!signal.aborted) log.warn({ tenantId, sessionId, error }, "reporting the progress of a clone failed");
         });
       };
-      const failure = await this.#cloneInto(tenantId, sessionId, cloning, createdBy, signal, onProgress).then(() => null, reasonOf);
+      const failure = await this.#cloneInto(tenantId, session, cloning, signal, onProgress).then(() => null, reasonOf);
       // A session that is deleted has no state, and one that the gateway interrupts continues after its restart.
       if (signal.aborted) return CANCELLED;
       await changed(tenantId, sessionId, {
@@ -129,39 +128,38 @@ export class RepositoryClones {
 
   async #cloneInto(
     tenantId: string,
-    sessionId: string,
+    session: SessionRecord,
     repository: SessionRepository,
-    createdBy: string,
     signal: AbortSignal,
     onProgress: (percent: number) => void,
   ): Promise<void> {
-    const { github, proxy, storage } = this.#options;
-    const session = storage.layout.session(sessionId);
-    const workspace = storage.layout.workspace(sessionId);
-    await mkdir(workspace, { recursive: true });
-    await removeIncomplete(session);
-    if (await exists(join(workspace, ".git"))) return;
+    const { github, proxy, sandboxes, storage } = this.#options;
+    if ((await statWorkspaceEntry(storage.layout.workspace(session.id), ".git")) !== null) return;
     const host = gitHostOf(await github.access(tenantId));
-    const { url: proxyUrl } = await proxy.open(tenantId, sessionId, repository);
-    const folder = join(session, `${INCOMPLETE}${randomUUID()}`);
+    const author = await this.#authorOf(tenantId, session.createdBy);
+    const { url: proxyUrl, listener } = await proxy.open(tenantId, session.id, repository);
     try {
-      await clone({
-        url: cloneUrl(host, repository),
-        environment: gitEnvironment(proxyUrl, host, repository),
-        ref: repository.ref,
-        author: await this.#authorOf(tenantId, createdBy),
-        folder,
-        maxBytes: LIMITS.cloneBytes,
-        timeoutMs: LIMITS.cloneTimeout,
-        signal,
-        onProgress,
+      await sandboxes.use(session, { gitProxy: listener }, async ({ sandbox, workspace, scratch }) => {
+        const folder = join(scratch, "clone");
+        await clone({
+          sandbox,
+          url: cloneUrl(host, repository),
+          environment: gitEnvironment(proxyUrl, host, repository),
+          ref: repository.ref,
+          author,
+          folder,
+          maxBytes: LIMITS.cloneBytes,
+          timeoutMs: LIMITS.cloneTimeout,
+          signal,
+          onProgress,
+        });
+        // Nothing may change the folder between its check and its move.
+        await sandbox.close();
+        await place(folder, workspace);
       });
-      await place(folder, workspace);
     } catch (error) {
       if (error instanceof GitError) throw new GitError(error.message.replaceAll(proxyUrl, host));
       throw error;
-    } finally {
-      await removeIncomplete(session);
     }
   }
 
@@ -173,6 +171,9 @@ export class RepositoryClones {
 
 /** Moves a complete clone to the workspace at once, so that a gateway that is killed leaves no part of it there. */
 async function place(folder: string, workspace: string): Promise<void> {
+  for (const path of [folder, join(folder, ".git")]) {
+    if (!(await lstat(path)).isDirectory()) throw new GitError("The clone of the repository is incomplete.");
+  }
   await whenNotHeld();
   try {
     await rename(folder, workspace);
@@ -181,15 +182,6 @@ async function place(folder: string, workspace: string): Promise<void> {
     // A fork has its files already. Against the clone, they are changes that are not committed.
     await moveToWorkspace(workspace, ".git", join(folder, ".git"));
   }
-}
-
-async function removeIncomplete(session: string): Promise<void> {
-  const names = ((await readdir(session).catch(nullIfMissing)) ?? []).filter((name) => name.startsWith(INCOMPLETE));
-  await Promise.all(names.map((name) => rm(join(session, name), { recursive: true, force: true, maxRetries: 5 })));
-}
-
-async function exists(path: string): Promise<boolean> {
-  return (await access(path).catch(nullIfMissing)) !== null;
 }
 
 /** Returns the reason of a failure that people may see. @throws any other error */
