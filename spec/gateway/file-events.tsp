@@ -4,9 +4,9 @@ namespace Diminuendo;
 
 /**
  * Reason why versions of files were not stored.
- * - `files`: the workspace has more than `workspaceFiles` files.
+ * - `files`: the workspace has more than `workspaceFiles` files, or more than twice as many folders.
  * - `bytes`: the turn changed more than `turnVersionBytes`.
- * - `unreadable`: the gateway has no permission to read the files.
+ * - `unreadable`: the gateway has no permission to read the files, or they are sparse files with more than 1 GiB of holes.
  * - `storage`: the versions could not be written, for example because the disk is full.
  * - `stopped`: the turn was stopped or the gateway shut down before all files were checked.
  */

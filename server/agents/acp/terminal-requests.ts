@@ -1,6 +1,3 @@
-import { constants } from "node:fs";
-import { access, stat } from "node:fs/promises";
-import { resolve } from "node:path";
 import {
   type CreateTerminalRequest,
   type CreateTerminalResponse,
@@ -8,7 +5,7 @@ import {
   type TerminalExitStatus,
   type TerminalOutputResponse,
 } from "@agentclientprotocol/sdk";
-import { relativeToWorkspace, resolveInside } from "../../files/workspace/workspace-path.ts";
+import { nullIfMissing, relativeToWorkspace, withFolder } from "../../files/workspace/workspace-path.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { ExitStatus } from "../process/process-group.ts";
 import type { Terminal } from "../terminals/terminal.ts";
@@ -40,16 +37,14 @@ export class TerminalRequests implements TerminalHandler {
   async create({ command, args, env, cwd, outputByteLimit }: CreateTerminalRequest): Promise<CreateTerminalResponse> {
     const given = Object.fromEntries((env ?? []).map(({ name, value }) => [name, value]));
     const folder = await this.#folder(cwd ?? this.#root);
-    const terminalId = await this.#terminals.create(
-      {
-        command,
-        args: args ?? [],
-        cwd: folder,
-        env: { ...this.#environment, ...given },
-        shell: (args ?? []).length === 0 && !(command.includes("/") && (await isProgram(resolve(folder, command)))),
-      },
-      outputByteLimit ?? undefined,
-    );
+    const start = (shell: boolean) =>
+      this.#terminals.create(
+        { command, args: args ?? [], cwd: folder, env: { ...this.#environment, ...given }, shell },
+        outputByteLimit ?? undefined,
+      );
+    if ((args ?? []).length > 0) return { terminalId: await start(false) };
+    // Only an attempt shows whether a path names a program, because the sandbox has other files than the gateway.
+    const terminalId = (command.includes("/") ? await start(false).catch(nullIfMissing) : null) ?? (await start(true));
     return { terminalId };
   }
 
@@ -79,19 +74,9 @@ export class TerminalRequests implements TerminalHandler {
   }
 
   async #folder(cwd: string): Promise<string> {
-    const real = await resolveInside(this.#root, relativeToWorkspace(this.#root, cwd));
-    const found = real === null ? null : await stat(real).catch(() => null);
-    if (real === null || !found?.isDirectory()) throw RequestError.invalidParams(undefined, "cwd is not a folder of the workspace");
+    const real = await withFolder(this.#root, relativeToWorkspace(this.#root, cwd), {}, async ({ path }) => path);
+    if (real === null) throw RequestError.invalidParams(undefined, "cwd is not a folder of the workspace");
     return real;
-  }
-}
-
-async function isProgram(path: string): Promise<boolean> {
-  try {
-    await access(path, constants.X_OK);
-    return (await stat(path)).isFile();
-  } catch {
-    return false;
   }
 }
 

@@ -1,8 +1,9 @@
 import { randomBytes } from "node:crypto";
-import { mkdir, mkdtemp, rm } from "node:fs/promises";
+import { mkdir, mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
+import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Isolation, PrivateHome } from "../process/isolation.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 import { LaunchedRunner } from "./launchers/launched-runner.ts";
@@ -117,6 +118,6 @@ export class SandboxRun {
     if (isUnexpected) warn("sandbox ended unexpectedly", { reason, detail: this.#launched?.output });
     const failed = (error: unknown) => warn("sandbox cleanup failed", { detail: String(error) });
     for (const part of this.#openParts) await part.close().catch(failed);
-    await this.#scratch?.then((folder) => rm(folder, { recursive: true, force: true })).catch(failed);
+    await this.#scratch?.then(removeTree).catch(failed);
   }
 }

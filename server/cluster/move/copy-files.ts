@@ -1,23 +1,72 @@
-import { cp, lstat, realpath } from "node:fs/promises";
-import { join, relative, sep } from "node:path";
-import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import { createWriteStream, type Stats } from "node:fs";
+import { chmod, lstat, lutimes, mkdir, open, readdir, readlink, realpath, symlink } from "node:fs/promises";
+import { join } from "node:path";
+import { pipeline } from "node:stream/promises";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { removeTree } from "../../core/storage/remove-tree.ts";
+import { OpenFolder } from "../../core/util/open-folder.ts";
+import { OpenFile } from "../../files/workspace/open-file.ts";
+import { PERMISSIONS } from "../../files/workspace/workspace.ts";
+import { nullIfMissing, READ_ENTRY } from "../../files/workspace/workspace-path.ts";
 
 /** Entries of a data folder that a cluster has in its shared folder. */
 const SHARED = ["sessions", "tenants", "api-keys", "encryption-keys", "sandbox-defaults", "podium"];
 /** Databases and parked events, directly in the folder of a session or tenant. A workspace may have files with such names. */
 const LOCAL = /^(sessions|tenants)\/[^/]+\/[^/]+\.(db|db-wal|db-shm|journal)$/;
 
-/** Copies everything but the databases between a data folder and a shared folder. Skips sockets and pipes, and keeps links as they are. */
+/**
+ * Copies everything but the databases between a data folder and a shared folder. Skips sockets and pipes, and keeps links as they are.
+ * Follows no link, even if an agent that has outlived its gateway puts one in the place of a folder.
+ *
+ * @throws StorageError
+ */
 export async function copyFiles(from: string, to: string): Promise<void> {
   for (const name of SHARED) {
     // An operator may have put one of these on another disk.
     const source = await realpath(join(from, name)).catch(nullIfMissing);
     if (source === null) continue;
-    const filter = async (path: string) => {
-      const facts = await lstat(path);
-      const isLocal = LOCAL.test(join(name, relative(source, path)).replaceAll(sep, "/"));
-      return !isLocal && (facts.isFile() || facts.isDirectory() || facts.isSymbolicLink());
-    };
-    await cp(source, join(to, name), { recursive: true, verbatimSymlinks: true, preserveTimestamps: true, filter });
+    await mkdir(to, { recursive: true });
+    await copyEntry(source, (await realpath(join(to, name)).catch(nullIfMissing)) ?? join(to, name), name);
+  }
+}
+
+/** @param path relative to the data folder */
+async function copyEntry(source: string, target: string, path: string): Promise<void> {
+  if (LOCAL.test(path)) return;
+  try {
+    const facts = await lstat(source);
+    // An earlier attempt may have left something.
+    const present = await lstat(target).catch(nullIfMissing);
+    if (present !== null && !(present.isDirectory() && facts.isDirectory())) await removeTree(target);
+    if (facts.isDirectory()) await copyFolder(source, target, path, facts);
+    else if (facts.isSymbolicLink()) await symlink(await readlink(source, "buffer"), target);
+    else if (facts.isFile()) await copyFile(source, target);
+  } catch (error) {
+    if (error instanceof StorageError) throw error;
+    throw new StorageError("failed", `${path} cannot be copied (${(error as NodeJS.ErrnoException).code}).`);
+  }
+}
+
+async function copyFolder(source: string, target: string, path: string, { mode }: Stats): Promise<void> {
+  await mkdir(target, { recursive: true });
+  await (await OpenFolder.openUnlessLink(source)).use(async (from) =>
+    (await OpenFolder.openUnlessLink(target)).use(async (to) => {
+      await chmod(to.location, 0o700 | mode);
+      for (const name of await readdir(from.location)) await copyEntry(from.entry(name), to.entry(name), `${path}/${name}`);
+      await chmod(to.location, mode);
+    }),
+  );
+}
+
+async function copyFile(source: string, target: string): Promise<void> {
+  const file = await open(source, READ_ENTRY);
+  try {
+    const facts = await file.stat();
+    if (!facts.isFile()) return;
+    await pipeline(new OpenFile(file, facts).pieces(), createWriteStream(target, { flags: "wx", mode: 0o600 }));
+    await chmod(target, facts.mode & PERMISSIONS);
+    await lutimes(target, facts.atime, facts.mtime);
+  } finally {
+    await file.close();
   }
 }

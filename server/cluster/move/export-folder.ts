@@ -1,4 +1,4 @@
-import { mkdir, readdir, rm } from "node:fs/promises";
+import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { createLogger } from "../../core/observability/logger.ts";
@@ -44,7 +44,7 @@ export async function exportFolder(options: MoveOptions): Promise<MovedCounts> {
     });
   } catch (error) {
     pool.close();
-    for (const name of await readdir(layout.root)) await rm(join(layout.root, name), { recursive: true, force: true });
+    for (const name of await readdir(layout.root)) await removeTree(join(layout.root, name));
     throw error;
   }
 }

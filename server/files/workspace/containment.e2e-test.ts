@@ -1,13 +1,18 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readlinkSync } from "node:fs";
-import { lstat, mkdir, readdir, readFile, realpath, symlink, writeFile } from "node:fs/promises";
+import { chmod, lstat, mkdir, readdir, readFile, realpath, symlink, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { storeAttachment } from "../../agents/runtime/store-attachment.ts";
+import { copyFiles } from "../../cluster/move/copy-files.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
+import type { Storage } from "../../core/storage/storage.ts";
 import { visitWorkspace } from "../../features/import-export/archive/workspace-export.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { FileVersions } from "./file-versions.ts";
 import { IgnoredFolders } from "./ignored-folders.ts";
 import { listPresentFiles } from "./present-files.ts";
 import { startSwapper } from "./testing/swapper.ts";
@@ -79,6 +84,14 @@ const OPERATIONS: Record<string, (workspace: string, base: string, round: number
   reading: (workspace) => readWorkspaceFile(workspace, `${FOLDER}/inner/file`),
   listing: (workspace) => listFolder(workspace, `${FOLDER}/inner`, 2, 100),
   scanning: async (workspace) => [...(await listPresentFiles(workspace, new IgnoredFolders(workspace, []))).present.keys()],
+  async "storing versions"(workspace, base, round) {
+    const layout = Object.assign(new Layout(join(base, "data")), { workspace: () => workspace });
+    const versions = new FileVersions({ layout } as unknown as Storage, "session", { isNew: true, hasRunTurns: true });
+    const hashes: string[] = [];
+    if (round % 3 === 0)
+      await versions.captureAll(new AbortController().signal, { changed: ({ hash }) => hashes.push(hash), skipped() {} });
+    return Promise.all(hashes.map((hash) => readFile(layout.blob("session", hash), "utf8")));
+  },
   async exporting(workspace) {
     const read: string[] = [];
     visitWorkspace(
@@ -109,6 +122,24 @@ describe.runIf(process.platform === "linux")("while another process replaces a f
     expect(openBelow(base)).toEqual([]);
   });
 
+  test("moving the data folder to a cluster copies nothing else", async () => {
+    const { base, workspace } = await prepare();
+    await mkdir(join(base, "data"));
+    await symlink(workspace, join(base, "data", "sessions"));
+    const stop = await startSwapper(join(workspace, FOLDER), join(workspace, "link"));
+    for (let round = 0; round < ROUNDS / 3; round++) {
+      await copyFiles(join(base, "data"), join(base, "copies", String(round))).catch((error: unknown) => {
+        if (!(error instanceof StorageError)) expect(error).toHaveProperty("code");
+      });
+    }
+    await stop();
+    await copyFiles(join(base, "data"), join(base, "copies", "last"));
+    const copied = execFileSync("find", [join(base, "copies"), "-type", "f", "-exec", "cat", "{}", "+"], { encoding: "utf8" });
+    expect(copied).toContain("inside");
+    expect(copied).not.toContain("secret");
+    expect(openBelow(base)).toEqual([]);
+  });
+
   test("removing the workspace removes nothing else", async () => {
     const { base, workspace, outside } = await prepare();
     for (let count = 0; count < 200; count++) {
@@ -135,6 +166,27 @@ test("files are created and removed through links that stay inside the workspace
   expect(await removeFromWorkspace(workspace, "relative/file", "file", "none")).toBe(false);
   expect(await removeFromWorkspace(workspace, "relative/file", "file", "folders")).toBe(true);
   expect((await readdir(join(workspace, FOLDER, "inner"))).sort()).toEqual(["a", "b", "c", "empty", "inside"]);
+});
+
+test("a file of a terabyte of holes is reported as skipped, and is not read", async () => {
+  const layout = new Layout(await temporaryFolder());
+  await writeWorkspaceFile(layout.workspace("session"), "holes", "");
+  await truncate(join(layout.workspace("session"), "holes"), 1024 ** 4);
+  const reported: unknown[] = [];
+  const versions = new FileVersions({ layout } as unknown as Storage, "session", { isNew: true, hasRunTurns: true });
+  await versions.captureAll(new AbortController().signal, {
+    changed: (file) => reported.push(file),
+    skipped: (files) => reported.push(files),
+  });
+  expect(reported).toEqual([{ reason: "unreadable", count: 1 }]);
+});
+
+test("a file that is copied into the workspace shares nothing with its source, and does not become set-user-ID", async () => {
+  const { workspace, outside } = await prepare();
+  const [source, target] = [join(outside, "inner", "file"), join(workspace, FOLDER, "inner", "file")];
+  await chmod(target, 0o4755);
+  await copyToWorkspace(workspace, `${FOLDER}/inner/file`, source);
+  expect(await lstat(target)).toMatchObject({ nlink: 1, mode: 0o100755 });
 });
 
 test("a named pipe blocks no operation, as a file, as a folder or as a .gitignore", async () => {
