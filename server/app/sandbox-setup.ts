@@ -5,6 +5,7 @@ import { sandboxConfigProblems } from "../agents/sandbox/policy/config-problems.
 import { startsContainers } from "../agents/sandbox/policy/container-entries.ts";
 import { isEarlierInstallation, recordInstallation } from "../agents/sandbox/policy/earlier-installation.ts";
 import { exceptionsOf } from "../agents/sandbox/policy/group-exceptions.ts";
+import { hasHiddenProgram } from "../agents/sandbox/policy/hidden-programs.ts";
 import { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import { type SandboxSupport, testSandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
 import { type Config, ConfigError } from "../core/config/environment.ts";
@@ -31,12 +32,15 @@ export async function sandboxPolicyOf(
   catalogue: AgentCatalogue,
   facts: { readonly support: SandboxSupport; readonly diskSize: number; readonly hasEarlierData: boolean },
 ): Promise<SandboxPolicy> {
-  const containerAgents: string[] = [];
-  for (const [agentType, entry] of config.sandbox.mode === "auto" ? catalogue.entries : []) {
-    if (await startsContainers(entry, process.env["PATH"] ?? "")) containerAgents.push(agentType);
-  }
   const hidden = await hiddenPaths(config);
-  return new SandboxPolicy({ ...facts, config: config.sandbox, devMode: config.devMode, catalogue, containerAgents, hidden });
+  const searchPath = process.env["PATH"] ?? "";
+  const containerAgents: string[] = [];
+  const hiddenAgents: string[] = [];
+  for (const [agentType, entry] of config.sandbox.mode === "auto" ? catalogue.entries : []) {
+    if (await startsContainers(entry, searchPath)) containerAgents.push(agentType);
+    if (await hasHiddenProgram(entry, searchPath, hidden)) hiddenAgents.push(agentType);
+  }
+  return new SandboxPolicy({ ...facts, config: config.sandbox, devMode: config.devMode, catalogue, containerAgents, hiddenAgents, hidden });
 }
 
 /** Builds the sandbox policy of a gateway whose data is open, and reports it in the log and the metrics. */

@@ -16,6 +16,10 @@ export const EXEMPTIONS = {
     cause: "The entry in AGENTS_FILE starts docker or podman, which cannot run in a sandbox.",
     remedy: 'Start the program directly, and use SANDBOX_COMMAND for containers. "sandbox": true in the entry enforces a sandbox.',
   },
+  hiddenProgram: {
+    cause: "The agent's program is in the gateway's data folder, which sandboxes never see.",
+    remedy: "Install it elsewhere, for example below /opt, and restart the gateway.",
+  },
 } as const satisfies Record<string, Explanation>;
 
 /** Parts of the machine that a sandbox shares. */

@@ -22,6 +22,7 @@ function policyOf(env: Env, sandbox?: AcpAgent["sandbox"], options: Partial<Sand
     support: { launcher, failure: null },
     catalogue: new AgentCatalogue({ coder: entry, remote: { runtime: "podium", agent: "coder" } }),
     containerAgents: [],
+    hiddenAgents: [],
     hidden: ["/data"],
     diskSize: 100 * GIB,
     hasEarlierData: false,
@@ -80,6 +81,11 @@ test("an entry runs without a sandbox if it says so or starts containers, unless
   }
   expect(policyOf({}, true, containers).isolationOf("coder")).toBeDefined();
   expect(policyOf({ SANDBOX: "required" }, undefined, containers).isolationOf("coder")).toBeDefined();
+});
+
+test("only an earlier installation runs a program from its data folder as before", () => {
+  const state = (hasEarlierData: boolean) => stateOf(policyOf({}, undefined, { hiddenAgents: ["coder"], hasEarlierData }));
+  expect([state(true), state(false)]).toMatchObject([{ state: "exempt", ...EXEMPTIONS.hiddenProgram }, { state: "active" }]);
 });
 
 test("where no sandbox is possible, the state has no detail, and ineffective settings are named", () => {

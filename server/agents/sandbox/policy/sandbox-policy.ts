@@ -20,6 +20,8 @@ export interface SandboxPolicyOptions {
   readonly catalogue: { readonly entries: ReadonlyMap<string, AgentConfig> };
   /** Types of the agents that start `docker` or `podman`. */
   readonly containerAgents: readonly string[];
+  /** Types of the agents whose program is in a hidden place. */
+  readonly hiddenAgents: readonly string[];
   /** See `Isolation.hidden`. */
   readonly hidden: readonly string[];
   /** Size in bytes of the file system that has the workspaces. */
@@ -100,11 +102,13 @@ export class SandboxPolicy {
   }
 
   #exemptionOf(agentType: string): Explanation | null {
-    const { config, catalogue, containerAgents } = this.#options;
+    const { config, catalogue, containerAgents, hiddenAgents } = this.#options;
     if (config.mode === "required") return null;
     const own = sandboxOf(catalogue.entries.get(agentType));
     if (own === false) return EXEMPTIONS.entry;
-    return own === undefined && containerAgents.includes(agentType) ? EXEMPTIONS.containers : null;
+    if (own !== undefined) return null;
+    if (containerAgents.includes(agentType)) return EXEMPTIONS.containers;
+    return this.isEarlierInstallation && hiddenAgents.includes(agentType) ? EXEMPTIONS.hiddenProgram : null;
   }
 
   #settingsOf(agentType: string): SandboxConfig["settings"] {
