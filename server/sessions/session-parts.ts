@@ -85,7 +85,7 @@ export function createSessionParts(
   // The first source, because the others depend on it.
   provisions.add(async ({ session }) => ({ isolation: sandboxPolicy.isolationOf(session.agentType) }));
   provisions.add(async () => ({ networks: config.webhookNetworks }));
-  const hosts = new AgentHosts(storage.layout.root, podium, cluster?.hosts);
+  const hosts = new AgentHosts(storage.layout.root, podium, cluster?.hosts, (message) => log.warn(message));
   const directory = new SessionDirectory({
     storage,
     gate,

@@ -77,6 +77,9 @@ model HostHello {
 
   /** Agents that wait for a gateway. */
   agents: HostedAgent[];
+
+  /** Whether the host gives agents their sandbox and their private home. Hosts of earlier versions leave it out, and get no new agents. */
+  canIsolate?: boolean;
 }
 
 /** An agent that waits for a gateway. */

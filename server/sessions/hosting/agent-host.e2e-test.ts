@@ -9,8 +9,10 @@ import { ModelClient } from "../../agents/model/requests/model-client.ts";
 import { runningWith } from "../../agents/process/testing/processes.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { AgentHost, CHECK_MS } from "./agent-host.ts";
+import { AgentHosts } from "./agent-hosts.ts";
 import { HostLink, type HostMessage } from "./host-link.ts";
 import { HOST_PROTOCOL } from "./host-protocol.ts";
+import { keptSocket } from "./host-sockets.ts";
 
 const SESSION = "00000000-0000-4000-8000-000000000000";
 
@@ -138,4 +140,23 @@ test("the agents of a gateway that has ended them are not waited for", async () 
   link.send({ type: "end" });
   await done;
   expect(await HostLink.open(socket)).toBeNull();
+});
+
+test("a kept host of an earlier version gets no new agent, and its agents are replaced after their turn", async () => {
+  const dataDir = await temporaryFolder();
+  const hello = { type: "hello", protocol: HOST_PROTOCOL, agents: [{ sessionId: SESSION }] };
+  const server = createServer((socket) => socket.resume().write(`${JSON.stringify(hello)}\n`));
+  const socket = await keptSocket(dataDir);
+  await new Promise<void>((listening) => server.listen(socket, listening));
+  const warnings: string[] = [];
+  const hosts = new AgentHosts(dataDir, null, undefined, (message) => warnings.push(message));
+  onTestFinished(() => {
+    hosts.close();
+    hosts.leave();
+    server.close();
+  });
+  await hosts.reconnect();
+  expect(hosts.take(SESSION, undefined)).toMatchObject({ link: { canIsolate: false }, agent: { isOutdated: true } });
+  expect((await hosts.own()).canIsolate).toBe(true);
+  expect(warnings).toEqual(["kept agent host is outdated, restart it"]);
 });

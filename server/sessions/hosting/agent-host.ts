@@ -107,7 +107,8 @@ export class AgentHost {
     });
     this.#gateway = gateway;
     this.#reported = [];
-    gateway.send({ type: "hello", protocol: HOST_PROTOCOL, agents: [...this.#sessions.values()].map(({ summary }) => summary) });
+    const agents = [...this.#sessions.values()].map(({ summary }) => summary);
+    gateway.send({ type: "hello", protocol: HOST_PROTOCOL, agents, canIsolate: true });
     void gateway.closed.then(() => {
       if (this.#gateway !== gateway) return;
       this.#gateway = null;

@@ -40,11 +40,13 @@ export class AgentHosts {
   readonly #dataDir: string;
   readonly #sockets: HostSockets;
   readonly #keeper: HostKeeper | undefined;
+  readonly #warn: (message: string) => void;
   /** By the name of the socket. */
   readonly #links = new Map<string, HostLink>();
   #own: Promise<HostLink> | null = null;
 
-  constructor(dataDir: string, podium: Podium | null = null, keeper?: HostKeeper) {
+  constructor(dataDir: string, podium: Podium | null = null, keeper?: HostKeeper, warn: (message: string) => void = () => undefined) {
+    this.#warn = warn;
     this.podium = podium;
     this.#dataDir = resolve(dataDir);
     this.#keeper = keeper;
@@ -127,12 +129,13 @@ export class AgentHosts {
     return link;
   }
 
-  /** Returns an agent host that somebody else has started for all gateways of the data folder; null if there is none. */
+  /** Returns an agent host that somebody else has started for all gateways of the data folder; null if there is none of this version. */
   async #kept(): Promise<HostLink | null> {
     for (const name of await this.#sockets.names()) {
       if (!name.startsWith(KEPT)) continue;
       const link = this.#links.get(name) ?? (await this.#open(name));
-      if (link !== null) return link;
+      if (link?.canIsolate) return link;
+      if (link !== null) this.#warn("kept agent host is outdated, restart it");
     }
     return null;
   }

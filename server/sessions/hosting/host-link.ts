@@ -1,5 +1,5 @@
 import { connect } from "node:net";
-import type { HostedAgent } from "../../../generated/gateway/types.ts";
+import type { HostedAgent, HostHello } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { END_AGENT, type FromHost, HOST_PROTOCOL, type ToHost, takenSocket } from "./host-protocol.ts";
 import { JsonChannel } from "./json-channel.ts";
@@ -22,6 +22,8 @@ const PATIENCE_MS = 10_000;
 export class HostLink {
   /** Agents that have outlived the former gateway, and that no session has taken, by session. */
   readonly former: Map<string, HostedAgent>;
+  /** False for an earlier version, which would ignore the sandbox and the private home of an agent. */
+  readonly canIsolate: boolean;
   readonly closed: Promise<void>;
   readonly #channel: JsonChannel<ToHost, FromHost>;
   readonly #taken: JsonChannel<ToHost, never>;
@@ -31,7 +33,7 @@ export class HostLink {
   private constructor(
     channel: JsonChannel<ToHost, FromHost>,
     taken: JsonChannel<ToHost, never>,
-    agents: readonly HostedAgent[],
+    { agents, canIsolate = false }: HostHello,
     listeners: Map<string, HostListener>,
     unavailable: Set<string>,
   ) {
@@ -39,7 +41,9 @@ export class HostLink {
     this.#taken = taken;
     this.#listeners = listeners;
     this.#unavailable = unavailable;
-    this.former = new Map(agents.map((agent) => [agent.sessionId, agent]));
+    this.canIsolate = canIsolate;
+    // An agent of an earlier version completes its turn. The next turn gets a new agent, in a sandbox.
+    this.former = new Map(agents.map((agent) => [agent.sessionId, canIsolate ? agent : { ...agent, isOutdated: true }]));
     this.closed = channel.closed.then(() => {
       for (const listener of listeners.values()) listener.hostEnded();
     });
@@ -53,21 +57,21 @@ export class HostLink {
     const socket = connect(path);
     const listeners = new Map<string, HostListener>();
     const unavailable = new Set<string>();
-    const hello = Promise.withResolvers<readonly HostedAgent[] | null>();
+    const hello = Promise.withResolvers<HostHello | null>();
     const channel = new JsonChannel<ToHost, FromHost>(socket, (messages) => {
       const about: HostMessage[] = [];
       for (const message of messages) {
-        if (message.type === "hello") hello.resolve(message.protocol === HOST_PROTOCOL ? message.agents : null);
+        if (message.type === "hello") hello.resolve(message.protocol === HOST_PROTOCOL ? message : null);
         else if (message.type === "health") replaceAll(unavailable, message.unavailable);
         else about.push(message);
       }
       for (const [sessionId, received] of Map.groupBy(about, (message) => message.sessionId)) listeners.get(sessionId)?.receive(received);
     });
     void channel.closed.then(() => hello.resolve(null));
-    const agents = (await waitAtMost(hello.promise, patienceMs)) ?? null;
-    if (agents !== null) {
+    const greeting = (await waitAtMost(hello.promise, patienceMs)) ?? null;
+    if (greeting !== null) {
       const taken = new JsonChannel<ToHost, never>(connect(takenSocket(path)), () => undefined);
-      return new HostLink(channel, taken, agents, listeners, unavailable);
+      return new HostLink(channel, taken, greeting, listeners, unavailable);
     }
     channel.send({ type: "end" });
     return null;

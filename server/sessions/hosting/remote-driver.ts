@@ -19,6 +19,7 @@ import type { Call } from "./host-protocol.ts";
 /** Time in which an agent host has to send the output of an agent whose session is closed, in ms. */
 const FLUSH_MS = 2_000;
 const HOST_ENDED: TurnFailure = { code: "AGENT_FAILED", message: "The process that runs the agents exited." };
+const HOST_OUTDATED: TurnFailure = { code: "AGENT_UNAVAILABLE", message: "The gateway was upgraded while the agent started. Try again." };
 
 export interface RemoteDriverOptions extends Omit<AgentDriverOptions, "agent" | "log" | "pathOf" | "state"> {
   readonly hosts: Pick<AgentHosts, "own" | "podium">;
@@ -246,6 +247,8 @@ export class RemoteDriver implements SessionDriver, HostListener {
     switch (method) {
       case "prepareWorkspace": {
         const { workspace, provisions, chosenSettings } = await prepareWorkspace(signal);
+        const needsIsolation = provisions.isolation !== undefined || provisions.home !== undefined;
+        if (needsIsolation && !this.#link?.canIsolate) throw new AgentError(HOST_OUTDATED, { isSafe: true });
         return { workspace, provisions, chosenSettings };
       }
       case "conversation":
