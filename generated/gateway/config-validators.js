@@ -5195,7 +5195,7 @@ return errors === 0;
 export const FromAgentHost = validate54;
 const schema97 = {"description":"Messages of an agent host to its gateway.","type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"}],"$id":"spec://export/FromAgentHost"};
 const schema114 = {"description":"Services that agents of the host need. Sent whenever they change.","type":"object","properties":{"type":{"type":"string","const":"health"},"unavailable":{"description":"Base URLs of the services whose last requests have failed.","type":"array","items":{"type":"string"}}},"required":["type","unavailable"]};
-const schema98 = {"description":"First message on each connection.","type":"object","properties":{"type":{"type":"string","const":"hello"},"protocol":{"description":"Version of these messages. A gateway that knows another one ends the host.","type":"integer"},"agents":{"description":"Agents that wait for a gateway.","type":"array","items":{"$ref":"spec://protocol/#/$defs/HostedAgent"}}},"required":["type","protocol","agents"]};
+const schema98 = {"description":"First message on each connection.","type":"object","properties":{"type":{"type":"string","const":"hello"},"protocol":{"description":"Version of these messages. A gateway that knows another one ends the host.","type":"integer"},"agents":{"description":"Agents that wait for a gateway.","type":"array","items":{"$ref":"spec://protocol/#/$defs/HostedAgent"}},"canIsolate":{"description":"Whether the host gives agents their sandbox and their private home. Hosts of earlier versions leave it out, and get no new agents.","type":"boolean"}},"required":["type","protocol","agents"]};
 const schema99 = {"description":"An agent that waits for a gateway.","type":"object","properties":{"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The last turn that the agent was given; null if there was none.","anyOf":[{"$ref":"spec://protocol/#/$defs/TurnId"},{"type":"null"}]},"isRunning":{"description":"False if the agent has ended, and only its last reports are left. Hosts of earlier versions leave it out.","type":"boolean"},"isStopping":{"description":"Whether the turn is being stopped.","type":"boolean"},"isOutdated":{"description":"True if the agent has to be started again before the next turn, because its MCP servers have changed.","type":"boolean"},"isolation":{"description":"Digest of the rules of the agent's sandbox; absent without one. A gateway with other rules starts the agent again before the next turn.","type":"string"},"steered":{"description":"Number of times that users have steered the turn.","type":"integer"},"asking":{"description":"IDs of its questions and permission requests that have no answer.","type":"array","items":{"type":"string"}}},"required":["sessionId","turnId","isStopping","steered","asking"]};
 
 function validate56(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -5492,6 +5492,19 @@ var valid0 = _errs5 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.canIsolate !== undefined){
+const _errs8 = errors;
+if(typeof data.canIsolate !== "boolean"){
+validate55.errors = [{instancePath:instancePath+"/canIsolate",schemaPath:"#/properties/canIsolate/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }

@@ -2679,6 +2679,8 @@ export interface HostHello {
   protocol: number;
   /** Agents that wait for a gateway. */
   agents: HostedAgent[];
+  /** Whether the host gives agents their sandbox and their private home. Hosts of earlier versions leave it out, and get no new agents. */
+  canIsolate?: boolean;
 }
 
 /** A report of an agent, which changes the state of its session. */

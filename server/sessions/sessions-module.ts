@@ -64,7 +64,7 @@ export function sessionsModule(
 ) {
   const { catalogue, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
   const { layout } = storage;
-  const checks = new AgentChecks({ catalogue, provisions, layout, now });
+  const checks = new AgentChecks({ catalogue, provisions, layout, now, warn: (message, detail) => log.warn({ detail }, message) });
   const inheritsHome = config.devMode || parts.sandboxPolicy.isEarlierInstallation;
   const homes = new SessionHomes({ layout, catalogue, developerTenant, inheritsHome, env: process.env, now, log });
   const copies = new CopyRemover({ storage, checks, homes, gateways, now, log });

@@ -1,10 +1,12 @@
 import { once } from "node:events";
-import { readFile, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer, text } from "node:stream/consumers";
 import { expect, test } from "vitest";
-import { processIds } from "../process/process-table.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { startedWith } from "../process/testing/processes.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import type { OpenSandbox, SandboxPart } from "./sandbox-part.ts";
 import { testSandbox } from "./testing/test-sandbox.ts";
@@ -20,11 +22,6 @@ function recorder(open: (sandbox: OpenSandbox) => Promise<unknown> = async () =>
     adapt: (command) => ({ ...command, env: { ...command.env, ADAPTED: "yes" } }),
     close: async () => void calls.push("close"),
   };
-}
-
-async function isRunning(word: string): Promise<boolean> {
-  const lines = await Promise.all((await processIds()).map((id) => readFile(`/proc/${id}/cmdline`, "utf8").catch(() => "")));
-  return lines.some((line) => line.includes(word));
 }
 
 test("a program has its pipes, its exit status and the error of its start", async () => {
@@ -79,11 +76,9 @@ test("processes are listed and signalled, and none outlives the sandbox", async 
   expect(await stubborn.ended).toEqual({ exitCode: null, signal: "SIGKILL" });
 
   await run(detach);
-  // A stopped runner obeys nothing.
-  await once((await start("read line; kill -STOP $PPID")).stdin.end("\n"), "finish");
-  expect(await isRunning(seconds)).toBe(true);
+  await expect.poll(() => startedWith(seconds)).toHaveLength(1);
   await sandbox.close();
-  expect(await isRunning(seconds)).toBe(false);
+  expect(startedWith(seconds)).toEqual([]);
 });
 
 test("a sandbox whose runner was killed ends its programs, and opens again", async () => {
@@ -135,4 +130,39 @@ test("closing a sandbox cancels its opening", async () => {
   await sandbox.close();
   await cancelled;
   expect(warnings).toEqual([]);
+});
+
+test("programs cannot open the runner's pipes, and input that is under way does not survive the sandbox", async () => {
+  const { sandbox, run, start } = await testSandbox({ parts: [] });
+  expect((await run("for pid in 1 $PPID; do (echo > /proc/$pid/fd/1) 2>/dev/null || printf denied; done")).stdout).toBe("denieddenied");
+  const deaf = await start("sleep 1000");
+  deaf.stdin.write(Buffer.alloc(20 * MEBIBYTE));
+  expect((await run("echo others")).stdout).toBe("others\n");
+  await Promise.all([sandbox.close(), once(deaf.stdin, "close"), deaf.ended]);
+});
+
+test("an operator's command receives the mounts, and its container ends although the runner does not obey", async () => {
+  const readable = await temporaryFolder();
+  await mkdir(join(readable, "data"));
+  await Promise.all(["tool", "data/key"].map((name) => writeFile(join(readable, name), name)));
+  // Like a container engine, it does not start the runner as its descendant.
+  const engine = `for one; do case $one in *:ro) set -- "$@" --ro-bind;; *) set -- "$@" --bind;; esac; rest=\${one#*:}
+    set -- "$@" "\${one%%:*}" "\${rest%:*}"; shift; done
+    setsid --fork bwrap --unshare-all --ro-bind / / --proc /proc --dev /dev --tmpfs ${tmpdir()} --ro-bind {node} {node} "$@" {node} {runner} |
+    cat`;
+  const launcher = { kind: "command", words: ["sh", "-c", engine, "engine", "{source}:{target}:{mode}"] } as const;
+  const { sandbox, run, start } = await testSandbox({
+    parts: [],
+    isolation: { launcher, read: [readable], hidden: [join(readable, "data")] },
+  });
+  const tried = await run(
+    `touch new $HOME/new && cat ${readable}/tool ${readable}/data/key; touch ${readable}/new || echo " is read-only"`,
+  );
+  expect(tried.stdout).toBe("tool is read-only\n");
+
+  const seconds = `1001.${process.pid}`;
+  (await start(`read line; kill -STOP $PPID; exec sleep ${seconds}`)).stdin.end("\n");
+  await expect.poll(() => startedWith(seconds)).toHaveLength(1);
+  await sandbox.close();
+  await expect.poll(() => startedWith(seconds)).toEqual([]);
 });

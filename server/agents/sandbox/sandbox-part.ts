@@ -3,7 +3,7 @@ import type { Command } from "../process/process-group.ts";
 
 /** A sandbox whose runner has started. */
 export interface OpenSandbox {
-  /** ID of a process on the gateway's machine of which the programs are descendants: bubblewrap, or the runner in a container. */
+  /** ID of a process on the gateway's machine of which the programs are descendants: bubblewrap, or the first process of a container. */
   readonly pid: number;
   /**
    * Listens on the sandbox's loopback, and passes each connection out. Returns the port.

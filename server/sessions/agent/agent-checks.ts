@@ -30,6 +30,8 @@ export interface AgentChecksOptions {
   readonly provisions: Pick<Provisions, "collect">;
   readonly layout: Layout;
   readonly now: () => number;
+  /** Logs failures of the sandbox, whose causes the caller does not see. */
+  readonly warn?: AgentContext["warn"];
   /** See `CHECK_MS`. */
   readonly timeoutMs?: number;
 }
@@ -57,7 +59,7 @@ export class AgentChecks {
   }
 
   async #check(agentType: string, { tenantId, userId, key, deletesIn }: Caller, test: typeof checkRuntime): Promise<AgentCheck> {
-    const { catalogue, provisions, layout, now, timeoutMs = CHECK_MS } = this.#options;
+    const { catalogue, provisions, layout, now, warn = ignore, timeoutMs = CHECK_MS } = this.#options;
     const startedAt = performance.now();
     const duration = () => ({ durationMs: Math.round(performance.now() - startedAt) });
     const signal = AbortSignal.timeout(timeoutMs);
@@ -76,7 +78,7 @@ export class AgentChecks {
       const provided = await provisions.collect({ tenantId, session, workspace, signal, deletesIn, filesPlaced: async () => undefined });
       secrets = new SecretValues(provided.secrets);
       const { runtime, entry } = catalogue.driven(agentType);
-      sandbox = createSandbox({ entry, provisions: provided, workspace, report: (event) => hosts.filter(event), warn: ignore });
+      sandbox = createSandbox({ entry, provisions: provided, workspace, report: (event) => hosts.filter(event), warn });
       const context = contextOf({ sessionId: session.id, provisions: provided, sandbox, workspace, signal, settingsChanged });
       await untilAborted(test(runtime, context), signal, () => notReady(timeoutMs));
       return { ready: true, ...reported, ...duration() };

@@ -1,7 +1,7 @@
 import type { Launcher, Mount } from "../../process/isolation.ts";
 
 /** Placeholders of `SANDBOX_COMMAND` that have one value. */
-const SINGLE = ["runner", "node", "workspace", "home", "id", "memory", "processes"] as const;
+const SINGLE = ["runner", "node", "workspace", "home", "id", "network", "memory", "processes"] as const;
 /** Placeholders whose word is repeated for each mount. */
 const OF_MOUNT = ["source", "target", "mode"] as const;
 /** Does not match the `${name}` of a shell. */

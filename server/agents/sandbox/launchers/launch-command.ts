@@ -42,8 +42,8 @@ export async function launchCommand(plan: LaunchPlan): Promise<{ command: Comman
     // Programs inside can read this environment.
     return { command: { ...place, command: launcher.program, args, env: { PATH: process.env["PATH"] ?? "" } }, inputs };
   }
-  const sizes = { memory: String(limits.memory), processes: String(limits.processes) };
-  const values = { id, runner: RUNNER, node: process.execPath, workspace, home: home.path, ...sizes };
+  const rules = { network: isolation.sharesNetwork ? "host" : "none", memory: String(limits.memory), processes: String(limits.processes) };
+  const values = { id, runner: RUNNER, node: process.execPath, workspace, home: home.path, ...rules };
   const [command = "", ...args] = expandCommand(launcher.words, values, await containerMounts(plan));
   return { command: { ...place, cwd: process.cwd(), command, args, env: minimalEnvironment(process.env, ENGINE_VARIABLES) }, inputs: [] };
 }

@@ -3,7 +3,7 @@ import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import { workGuard } from "../../../core/util/work-guard.ts";
 import { OutputTail } from "../../process/output-tail.ts";
 import { ProcessGroup } from "../../process/process-group.ts";
-import { parentOf, processIds, statFields } from "../../process/process-table.ts";
+import { ancestorsOf, parentOf, processIds, statFields } from "../../process/process-table.ts";
 import { signalProcesses } from "../../process/stray-processes.ts";
 import { type LaunchPlan, launchCommand } from "./launch-command.ts";
 
@@ -53,15 +53,16 @@ export class LaunchedRunner {
   }
 
   /**
-   * Finds the first process of bubblewrap's namespace, or else the runner, which a container engine does not start as a descendant of the
-   * launcher. Call it before the first program starts, while the runner can be trusted. Finds nothing in a virtual machine.
+   * Finds the first process of the sandbox, which a container engine does not start as a descendant of the launcher. Call it before the
+   * first program starts, while the runner can be trusted. Finds nothing in a virtual machine.
    */
   async locate(): Promise<void> {
-    const id = await (this.#isBubblewrap ? childOf(this.launcher.pid) : findByTitle(`sandbox ${this.#plan.id}`));
+    const id = await (this.#isBubblewrap ? childOf(this.launcher.pid) : firstOfContainer(`sandbox ${this.#plan.id}`));
     if (id === undefined) return;
     const fields = await statOf(id);
     this.#root = { id, startTime: fields[START_TIME] };
-    if (!this.#isBubblewrap && Number(fields[SESSION]) === id) this.#unwatch = workGuard()?.watch(id);
+    // The guard finds the launcher's descendants by itself.
+    if (!this.#isBubblewrap && id !== this.launcher.pid && Number(fields[SESSION]) === id) this.#unwatch = workGuard()?.watch(id);
   }
 
   /** Kills every process of the sandbox, without the runner's help. Never rejects. */
@@ -90,8 +91,23 @@ async function childOf(parent: number): Promise<number | undefined> {
   return listed > 0 ? listed : findProcess(async (id) => (await parentOf(id)) === parent);
 }
 
-function findByTitle(title: string): Promise<number | undefined> {
-  return findProcess(async (id) => (await readFile(`/proc/${id}/cmdline`, "utf8").catch(() => "")).split("\0")[0] === title);
+/** Returns the runner's earliest ancestor in its own PID namespace, such as an init process; else the runner. */
+async function firstOfContainer(title: string): Promise<number | undefined> {
+  let first = await findProcess(async (id) => (await readFile(`/proc/${id}/cmdline`, "utf8").catch(() => "")).split("\0")[0] === title);
+  if (first === undefined) return undefined;
+  const depth = await namespaceDepthOf(first);
+  if (depth <= (await namespaceDepthOf(process.pid))) return first;
+  for (const ancestor of await ancestorsOf(first)) {
+    if ((await namespaceDepthOf(ancestor)) !== depth) break;
+    first = ancestor;
+  }
+  return first;
+}
+
+/** Returns the number of PID namespaces in which a process is visible. */
+async function namespaceDepthOf(id: number): Promise<number> {
+  const status = await readFile(`/proc/${id}/status`, "utf8").catch(() => "");
+  return /^NSpid:\t(.*)$/m.exec(status)?.[1]?.split("\t").length ?? 0;
 }
 
 async function findProcess(isWanted: (id: number) => Promise<boolean>): Promise<number | undefined> {

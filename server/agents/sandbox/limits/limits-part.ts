@@ -8,7 +8,7 @@ import { DiskCheck } from "./disk-check.ts";
 import { exceededLimit, type LimitOutcome } from "./exceeded-limit.ts";
 import { limitWatcher } from "./limit-watcher.ts";
 import { MemoryMeter } from "./memory-meter.ts";
-import { isNamespaceInit, namespaceInitAbove, readTree } from "./process-tree.ts";
+import { isNamespaceInit, readTree } from "./process-tree.ts";
 import { limitThreads, lowerPriority } from "./restrain.ts";
 import { UsageCheck } from "./usage-check.ts";
 import { WatchedSandbox } from "./watched-sandbox.ts";
@@ -33,9 +33,7 @@ export class LimitsPart implements SandboxPart {
   async open(opened: OpenSandbox): Promise<void> {
     const { launcher, limits } = this.#isolation;
     const { workspace, provisions, warn } = this.#options;
-    // In a container with an init process, that process adopts the orphans.
-    const init = launcher.kind === "command" ? await namespaceInitAbove(opened.pid) : undefined;
-    const own = await readTree(init ?? opened.pid, Number.POSITIVE_INFINITY);
+    const own = await readTree(opened.pid, Number.POSITIVE_INFINITY);
     if (!own.some(({ pid }) => isNamespaceInit(pid))) warn("limits hold only for the visible descendants of the launcher", { ...limits });
     const runner = own.at(-1);
     if (runner === undefined) return;

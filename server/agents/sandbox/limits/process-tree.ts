@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { setImmediate as nextTick } from "node:timers/promises";
-import { ancestorsOf, parentOf, processIds } from "../../process/process-table.ts";
+import { parentOf, processIds } from "../../process/process-table.ts";
 import { bytesIn, listProc, numberAfter, readProc } from "./proc-files.ts";
 
 /** Number of threads that are read before other work may run. */
@@ -83,9 +83,4 @@ async function childrenByParent(): Promise<Map<number | null, number[]>> {
 /** Whether a process is the first one of a PID namespace below that of the gateway. */
 export function isNamespaceInit(pid: number): boolean {
   return /^NSpid:(\s+\d+)+\s+1$/m.test(readProc(`${pid}/status`));
-}
-
-/** Returns the first process of the PID namespace that a process is in; undefined for the gateway's own namespace. */
-export async function namespaceInitAbove(pid: number): Promise<number | undefined> {
-  return [pid, ...(await ancestorsOf(pid))].find(isNamespaceInit);
 }

@@ -1,0 +1,44 @@
+import { exec } from "node:child_process";
+import { createInterface } from "node:readline";
+
+/* An agent that runs its prompt in a shell and answers with the output. After `terminal `, it asks the gateway to run it. */
+
+const RESULTS = { initialize: { protocolVersion: 1 }, "session/new": { sessionId: "only" } };
+const waiting = new Map();
+let isCancelled = false;
+let cancel = () => undefined;
+
+const send = (message) => process.stdout.write(`${JSON.stringify({ jsonrpc: "2.0", ...message })}\n`);
+
+function ask(method, params) {
+  const id = waiting.size;
+  send({ id, method, params: { sessionId: "only", ...params } });
+  return new Promise((resolve) => waiting.set(id, resolve));
+}
+
+async function run(text) {
+  if (!text.startsWith("terminal ")) return new Promise((resolve) => exec(text, (_, stdout, stderr) => resolve(stdout + stderr)));
+  const terminal = await ask("terminal/create", { command: text.slice("terminal ".length) });
+  await ask("terminal/wait_for_exit", terminal);
+  return (await ask("terminal/output", terminal))?.output;
+}
+
+async function prompt(id, text) {
+  isCancelled = false;
+  const output = await Promise.race([run(text), new Promise((resolve) => (cancel = resolve))]);
+  const update = { sessionUpdate: "agent_message_chunk", content: { type: "text", text: output || "No output." } };
+  send({ method: "session/update", params: { sessionId: "only", update } });
+  send({ id, result: { stopReason: isCancelled ? "cancelled" : "end_turn" } });
+}
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const { id, method, params, result } = JSON.parse(line);
+  if (method === undefined) waiting.get(id)(result);
+  else if (method in RESULTS) send({ id, result: RESULTS[method] });
+  else if (method === "session/prompt") void prompt(id, params.prompt.at(-1).text);
+  else if (method === "session/cancel") {
+    isCancelled = true;
+    cancel();
+  }
+}
+process.exit();
