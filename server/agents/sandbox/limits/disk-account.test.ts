@@ -44,13 +44,13 @@ test("an agent is not blamed for a writer that it has reaped; the session's file
   round(850, { [AGENT]: 0, [COMMAND]: 50 });
   expect(round(800, { [AGENT]: 100 })).toEqual([]);
   expect(account.hasFall(later())).toBe(true);
-  expect(account.takeFall()).toEqual({ since: 100, suspects: null });
+  expect(account.takeFall()).toEqual({ since: 100, suspect: null });
 });
 
 test("falling inodes make an active session a suspect, but not an idle one", () => {
   for (const isActive of [true, false]) {
     const { account, round } = watched();
     for (let inodes = 9_000; inodes > 1_000; inodes -= 1_100) round(90_000, { [AGENT]: 0 }, { inodes, isActive });
-    expect(account.takeFall()?.suspects?.has(AGENT) ?? false).toBe(isActive);
+    expect(account.takeFall()?.suspect).toBe(isActive ? AGENT : undefined);
   }
 });

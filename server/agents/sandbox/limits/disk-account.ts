@@ -9,6 +9,8 @@ const WRITER_BYTES = MIB / 4;
 const NEAR = { bytes: 4096 * MIB, intervalMs: 2_000 };
 /** Time in ms from a fall that no writer explains until the session's files are searched. */
 const SEARCH_DELAY_MS = 600;
+/** Factor between two samples beyond which the activity of a process is sudden. */
+const SUDDEN_FACTOR = 4;
 /** Activity of a process that has run for one tick of the kernel's clock. */
 export const TICK_ACTIVITY = 100;
 
@@ -34,8 +36,14 @@ export type Sample = ReadonlyMap<number, ProcessCounters>;
 export interface UnexplainedFall {
   /** Unix time in ms at which it began. */
   readonly since: number;
-  /** Activity by process ID if the fall continues; else null. */
-  readonly suspects: ReadonlyMap<number, number> | null;
+  /** ID of the most active process, if both the fall and its activity continue; else null. */
+  readonly suspect: number | null;
+}
+
+interface Fall extends Space, UnexplainedFall {
+  /** Time of its latest sample, and the activity by process ID since the one before. */
+  readonly at: number;
+  readonly activity: ReadonlyMap<number, number>;
 }
 
 /** Decides whether one session uses the reserve of one file system. It blames a session only while the free space falls. Pure. */
@@ -46,7 +54,7 @@ export class DiskAccount {
   #charged = 0;
   /** Processes that wrote before the last sample. */
   #writers = new Set<number>();
-  #fall: (Space & { readonly since: number; readonly activity: ReadonlyMap<number, number>; readonly at: number }) | null = null;
+  #fall: Fall | null = null;
   /** Time at which `#fall` exceeded the allowance. */
   #exceededAt: number | null = null;
 
@@ -85,7 +93,8 @@ export class DiskAccount {
     const activity = growth(last.sample, sample, (counters) => counters.activity);
     if (!reaches(fall, STEP) || activity.size === 0) return new Map();
     const { since = last.at, bytes = 0, inodes = 0 } = this.#fall ?? {};
-    this.#fall = { since, bytes: bytes + fall.bytes, inodes: inodes + fall.inodes, activity, at: now };
+    const suspect = steadilyActive(this.#fall?.activity, activity);
+    this.#fall = { since, suspect, bytes: bytes + fall.bytes, inodes: inodes + fall.inodes, activity, at: now };
     if (reaches(this.#fall, ALLOWANCE)) this.#exceededAt ??= now;
 
     const written = growth(last.sample, sample, (counters) => counters.written ?? 0);
@@ -110,7 +119,7 @@ export class DiskAccount {
     this.#fall = null;
     this.#exceededAt = null;
     if (fall === null || exceededAt === null) return null;
-    return { since: fall.since, suspects: fall.at - exceededAt >= SEARCH_DELAY_MS / 2 ? fall.activity : null };
+    return { since: fall.since, suspect: fall.at - exceededAt >= SEARCH_DELAY_MS / 2 ? fall.suspect : null };
   }
 
   /** Grants the allowance again. */
@@ -129,6 +138,12 @@ export class DiskAccount {
 /** Whether the bytes or the inodes of an amount reach those of a threshold. */
 export function reaches(amount: Space, threshold: Space): boolean {
   return amount.bytes >= threshold.bytes || amount.inodes >= threshold.inodes;
+}
+
+/** Returns the most active process, unless its activity is sudden: it may merely have reaped a command that has finished. */
+function steadilyActive(before: ReadonlyMap<number, number> | undefined, after: ReadonlyMap<number, number>): number | null {
+  const [pid, amount] = [...after].reduce((most, entry) => (entry[1] > most[1] ? entry : most));
+  return (before?.get(pid) ?? 0) * SUDDEN_FACTOR >= amount ? pid : null;
 }
 
 /** Returns the growth of a counter by process ID. What an exited process had counted before does not count again for its ancestor. */

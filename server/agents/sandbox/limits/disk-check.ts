@@ -32,19 +32,24 @@ export class DiskCheck implements LimitCheck {
     this.#account = new DiskAccount(reserve);
   }
 
-  /** Returns a check for each file system that has one of the writable paths. */
-  static async forPaths(sandbox: WatchedSandbox, paths: readonly string[]): Promise<DiskCheck[]> {
+  /**
+   * Returns a check for each file system that has a writable folder.
+   *
+   * @param shared folders into which other sessions write, too, so that their files prove nothing
+   */
+  static async forFolders(sandbox: WatchedSandbox, own: readonly string[], shared: readonly string[]): Promise<DiskCheck[]> {
     const { diskReserve } = sandbox.limits;
     if (diskReserve === 0) return [];
     const folders = new Map<number, string[]>();
-    for (const path of paths) {
+    for (const path of [...own, ...shared]) {
       const stats = await stat(path).catch(() => null);
       if (stats?.isDirectory()) folders.set(stats.dev, [...(folders.get(stats.dev) ?? []), path]);
     }
     return Promise.all(
       [...folders].map(async ([device, all]) => {
         const [folder = ""] = all;
-        return new DiskCheck(sandbox, { device, folder }, all, await reserveOf(folder, diskReserve));
+        const searched = all.filter((path) => own.includes(path));
+        return new DiskCheck(sandbox, { device, folder }, searched, await reserveOf(folder, diskReserve));
       }),
     );
   }
@@ -81,8 +86,8 @@ export class DiskCheck implements LimitCheck {
       return { isGrown, tree, holders: holdersOfDeletedFiles(tree, this.disk.device, fall.since) };
     });
     if (stops !== this.#stops || !(isGrown || holders.length > 0)) return;
-    const isRunning = isGrown && tree.some(({ pid }) => pid === mostActive(fall.suspects));
-    await this.#stop(isRunning && fall.suspects !== null ? this.#sandbox.offender(tree, fall.suspects) : NOBODY, holders);
+    const suspect = isGrown ? tree.find(({ pid }) => pid === fall.suspect) : undefined;
+    await this.#stop(suspect === undefined ? NOBODY : this.#sandbox.offender(tree, new Map([[suspect.pid, 1]])), holders);
   }
 
   /** @param holders are killed, too, because nobody could delete their files */
@@ -92,8 +97,4 @@ export class DiskCheck implements LimitCheck {
     const pids = [...(offender?.pids ?? []), ...holders.map(({ pid }) => pid)];
     return this.#sandbox.stop("diskReserve", offender && { name: offender.name || (holders[0]?.name ?? ""), pids });
   }
-}
-
-function mostActive(activity: ReadonlyMap<number, number> | null): number | undefined {
-  return [...(activity ?? [])].sort(([, left], [, right]) => right - left)[0]?.[0];
 }

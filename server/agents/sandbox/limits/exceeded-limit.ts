@@ -1,9 +1,9 @@
 import { SETTING_VARIABLES } from "../../../core/config/sandbox.ts";
+import { sizeText } from "../../../core/config/sizes.ts";
 import { inOneLine } from "../../../core/util/in-one-line.ts";
 import type { SandboxLimits } from "../../process/isolation.ts";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
 
-const UNITS = ["bytes", "KiB", "MiB", "GiB", "TiB"];
 const RESOURCES = { processes: "processes", memory: "memory", diskReserve: "disk" } as const;
 
 export type ExceededLimit = Extract<AgentEvent, { type: "sandbox.limit_exceeded" }>;
@@ -30,9 +30,4 @@ export function exceededLimit(name: keyof SandboxLimits, limit: number, isOfEntr
   const remedy = name === "diskReserve" ? "Delete files, or ask an operator to lower" : "An operator can raise";
   const message = `${cause} ${effect} ${remedy} ${setting}${isOfEntry ? " in the agent's entry" : ""}.`;
   return { type: "sandbox.limit_exceeded", resource: RESOURCES[name], limit, ...outcome, setting, message };
-}
-
-function sizeText(bytes: number): string {
-  const unit = Math.min(UNITS.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
-  return `${Number((bytes / 1024 ** unit).toFixed(1))} ${UNITS[unit]}`;
 }

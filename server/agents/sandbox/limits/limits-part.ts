@@ -48,8 +48,8 @@ export class LimitsPart implements SandboxPart {
     // Other launchers need not create a user namespace.
     if (launcher.kind === "bubblewrap") await limitThreads(runner.pid, sandbox.maxThreads);
     const { home } = provisions;
-    const ofHome = home === undefined ? [] : [home.path, ...home.mounts.filter((mount) => mount.isWritable).map((mount) => mount.source)];
-    const disks = await DiskCheck.forPaths(sandbox, [workspace, ...ofHome]);
+    const shared = (home?.mounts ?? []).filter((mount) => mount.isWritable).map((mount) => mount.source);
+    const disks = await DiskCheck.forFolders(sandbox, home === undefined ? [workspace] : [workspace, home.path], shared);
     const meter = new MemoryMeter(runner.pid);
     const checks = [new UsageCheck(sandbox, meter), ...disks];
     for (const check of checks) limitWatcher.add(check);

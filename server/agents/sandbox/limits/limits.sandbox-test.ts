@@ -15,14 +15,19 @@ const limited = (limits: Partial<SandboxLimits>) => testSandbox({ isolation: { l
 const holding = (mib: number) => `${process.execPath} -e 'globalThis.kept = Buffer.alloc(${mib * MIB}, 1); setTimeout(() => {}, 60000)'`;
 const firstEvent = ({ events }: TestSandbox) => vi.waitUntil(() => events[0], { timeout: 20_000 });
 
-test("processes are counted however they detach, and other programs continue", async () => {
-  const box = await limited({ processes: 60 });
-  const innocent = await box.start("cat");
-  await box.run("for i in $(seq 70); do (env -i setsid sleep 60 >/dev/null 2>&1 &); done");
-  expect(await firstEvent(box)).toMatchObject({ resource: "processes", limit: 60, killed: "program", setting: "SANDBOX_PROCESSES" });
-  innocent.stdin.write("alive");
-  expect(String(await once(innocent.stdout, "data"))).toBe("alive");
-});
+const COMMAND = "bwrap --unshare-all --ro-bind / / --proc /proc --dev /dev --bind {workspace} {workspace} {node} {runner}";
+
+test.each([testIsolation().launcher, { kind: "command", words: COMMAND.split(" ") } as const])(
+  "with $kind, detached processes count, and other programs continue",
+  async (launcher) => {
+    const box = await testSandbox({ isolation: { launcher, limits: { ...testIsolation().limits, processes: 60 } } });
+    const innocent = await box.start("cat");
+    await box.run("for i in $(seq 70); do (env -i setsid sleep 60 >/dev/null 2>&1 &); done");
+    expect(await firstEvent(box)).toMatchObject({ resource: "processes", limit: 60, killed: "program", setting: "SANDBOX_PROCESSES" });
+    innocent.stdin.write("alive");
+    expect(String(await once(innocent.stdout, "data"))).toBe("alive");
+  },
+);
 
 test("programs give way to the gateway, and the kernel bounds those of a user other than root", async () => {
   const { run } = await limited({ processes: 60 });
