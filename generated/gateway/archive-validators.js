@@ -1746,7 +1746,7 @@ return errors === 0;
 }
 
 const schema58 = {"description":"The agent ended the turn.","type":"object","properties":{"type":{"type":"string","const":"turn_complete"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"finalText":{"description":"Everything that the agent wrote in the turn. Truncated with a note if it exceeds `eventBytes`; the `text_delta`\nevents contain the complete text.","type":"string"},"stopReason":{"description":"Reason why the agent ended the turn.\n- `end_turn`: the agent finished.\n- `max_tokens`: the token limit was reached.\n- `max_turn_requests`: the limit of model requests in one turn was reached.\n- `refusal`: the agent declined to continue.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["type","sessionId","seq","ts","turnId","finalText","stopReason","usage"]};
-const schema63 = {"description":"Usage of a turn as reported by the agent.","type":"object","properties":{"inputTokens":{"description":"Input tokens, including cached ones; 0 if the agent reported none.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens, including those of the agent's reasoning; 0 if the agent reported none.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"models":{"description":"Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the\nrequests of their subagents only here.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelUsage"},"maxItems":50},"cost":{"description":"Cost of the turn. Absent if the agent reported none.","$ref":"spec://protocol/#/$defs/Cost"},"credits":{"description":"Credits that the turn was charged. Absent if it is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["inputTokens","outputTokens"]};
+const schema63 = {"description":"Usage of a turn as reported by the agent.","type":"object","properties":{"inputTokens":{"description":"Input tokens, including cached ones; 0 if the agent reported none.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens, including those of the agent's reasoning; 0 if the agent reported none.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"models":{"description":"Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the\nrequests of their subagents only here.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelUsage"},"maxItems":50},"cost":{"description":"Cost of the turn. Absent if the agent reported none.","$ref":"spec://protocol/#/$defs/Cost"},"meteredByProxy":{"description":"True if the key proxy has counted the tokens in the provider's responses. Absent if the agent has reported them.","type":"boolean"},"credits":{"description":"Credits that the turn was charged. Absent if it is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["inputTokens","outputTokens"]};
 const schema73 = {"description":"Amount of money or credits as a decimal number. Sent as a string to avoid rounding errors.","type":"string","pattern":"^-?\\d{1,18}(\\.\\d{1,18})?$"};
 const schema68 = {"description":"Tokens that a turn has used with one model.","type":"object","properties":{"model":{"description":"Name of the model, as the agent reports it.","type":"string","minLength":1,"maxLength":200},"inputTokens":{"description":"Input tokens, including cached ones.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens, including those of reasoning.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that were read from a cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"credits":{"description":"Credits that these tokens were charged. Absent if they were not charged by themselves.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price of these tokens in a turn that is not charged. Absent if they have no price by themselves.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["model","inputTokens","outputTokens"]};
 const pattern19 = new RegExp("^-?\\d{1,18}(\\.\\d{1,18})?$");
@@ -2158,13 +2158,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.credits !== undefined){
-let data7 = data.credits;
+if(data.meteredByProxy !== undefined){
 const _errs17 = errors;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data7 === "string"){
-if(!pattern19.test(data7)){
+if(typeof data.meteredByProxy !== "boolean"){
+validate30.errors = [{instancePath:instancePath+"/meteredByProxy",schemaPath:"#/properties/meteredByProxy/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.credits !== undefined){
+let data8 = data.credits;
+const _errs19 = errors;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data8 === "string"){
+if(!pattern19.test(data8)){
 validate30.errors = [{instancePath:instancePath+"/credits",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -2174,19 +2186,19 @@ validate30.errors = [{instancePath:instancePath+"/credits",schemaPath:"spec://pr
 return false;
 }
 }
-var valid0 = _errs17 === errors;
+var valid0 = _errs19 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.unchargedCredits !== undefined){
-let data8 = data.unchargedCredits;
-const _errs20 = errors;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data8 === "string"){
-if(!pattern19.test(data8)){
+let data9 = data.unchargedCredits;
+const _errs22 = errors;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data9 === "string"){
+if(!pattern19.test(data9)){
 validate30.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -2196,10 +2208,11 @@ validate30.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = _errs22 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -2606,7 +2619,7 @@ validate36.errors = vErrors;
 return errors === 0;
 }
 
-const schema85 = {"description":"The turn failed.","type":"object","properties":{"type":{"type":"string","const":"turn_error"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"description":"Machine-readable error code.","$ref":"spec://protocol/#/$defs/ErrorCode"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"},"retryable":{"description":"True if the same turn may succeed when it is run again.","type":"boolean"},"usage":{"description":"Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the\ncredits or the budget ran out; all other failed turns are free.","$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["type","sessionId","seq","ts","turnId","code","message","retryable"]};
+const schema85 = {"description":"The turn failed.","type":"object","properties":{"type":{"type":"string","const":"turn_error"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"description":"Machine-readable error code.","$ref":"spec://protocol/#/$defs/ErrorCode"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"},"retryable":{"description":"True if the same turn may succeed when it is run again.","type":"boolean"},"usage":{"description":"Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the\ncredits or the budget ran out, or if it is `meteredByProxy`; all other failed turns are free.","$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["type","sessionId","seq","ts","turnId","code","message","retryable"]};
 const schema90 = {"description":"Error codes of the gateway: on `/ws`, over REST, on `/acp`, and for turns that fail. On `/acp`, `error.code` is the number\nand `error.data.code` the name. Several names may share a number.","type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
 
 function validate38(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -8839,7 +8852,7 @@ validate73.errors = vErrors;
 return errors === 0;
 }
 
-const schema250 = {"description":"Usage of the turn so far.","type":"object","properties":{"type":{"type":"string","const":"usage.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"inputTokens":{"description":"Input tokens used so far, including cached ones.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens used so far, including those of the agent's reasoning.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"models":{"description":"Usage so far by model, as in `TurnUsage`. Absent if the agent does not report it.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelUsage"},"maxItems":50},"cost":{"description":"Cost so far. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Cost"},"context":{"description":"Current size of the agent's context. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/ContextSize"},"creditsReserved":{"description":"Credits reserved for the turn. Absent if the turn is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"creditsSpent":{"description":"Credits spent so far. Absent if the turn is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price so far of a turn that is not charged, as in `TurnUsage`.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["type","sessionId","seq","ts","turnId","inputTokens","outputTokens"]};
+const schema250 = {"description":"Usage of the turn so far.","type":"object","properties":{"type":{"type":"string","const":"usage.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"inputTokens":{"description":"Input tokens used so far, including cached ones.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens used so far, including those of the agent's reasoning.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"models":{"description":"Usage so far by model, as in `TurnUsage`. Absent if the agent does not report it.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelUsage"},"maxItems":50},"cost":{"description":"Cost so far. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Cost"},"context":{"description":"Current size of the agent's context. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/ContextSize"},"meteredByProxy":{"description":"True if the key proxy has counted the tokens in the provider's responses. Absent if the agent has reported them.","type":"boolean"},"creditsReserved":{"description":"Credits reserved for the turn. Absent if the turn is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"creditsSpent":{"description":"Credits spent so far. Absent if the turn is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price so far of a turn that is not charged, as in `TurnUsage`.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["type","sessionId","seq","ts","turnId","inputTokens","outputTokens"]};
 const schema259 = {"description":"Size of the conversation that an agent's model reads, in tokens.","type":"object","properties":{"used":{"description":"Tokens in the context after the latest request to the model. Decreases when the agent compacts the conversation.","$ref":"spec://protocol/#/$defs/Count"},"size":{"description":"Tokens that the context can hold.","type":"integer","minimum":1}},"required":["used","size"]};
 
 function validate83(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -9178,13 +9191,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.creditsReserved !== undefined){
-let data13 = data.creditsReserved;
+if(data.meteredByProxy !== undefined){
 const _errs32 = errors;
-const _errs33 = errors;
-if(errors === _errs33){
-if(typeof data13 === "string"){
-if(!pattern19.test(data13)){
+if(typeof data.meteredByProxy !== "boolean"){
+validate80.errors = [{instancePath:instancePath+"/meteredByProxy",schemaPath:"#/properties/meteredByProxy/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs32 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.creditsReserved !== undefined){
+let data14 = data.creditsReserved;
+const _errs34 = errors;
+const _errs35 = errors;
+if(errors === _errs35){
+if(typeof data14 === "string"){
+if(!pattern19.test(data14)){
 validate80.errors = [{instancePath:instancePath+"/creditsReserved",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -9194,19 +9219,19 @@ validate80.errors = [{instancePath:instancePath+"/creditsReserved",schemaPath:"s
 return false;
 }
 }
-var valid0 = _errs32 === errors;
+var valid0 = _errs34 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.creditsSpent !== undefined){
-let data14 = data.creditsSpent;
-const _errs35 = errors;
-const _errs36 = errors;
-if(errors === _errs36){
-if(typeof data14 === "string"){
-if(!pattern19.test(data14)){
+let data15 = data.creditsSpent;
+const _errs37 = errors;
+const _errs38 = errors;
+if(errors === _errs38){
+if(typeof data15 === "string"){
+if(!pattern19.test(data15)){
 validate80.errors = [{instancePath:instancePath+"/creditsSpent",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -9216,19 +9241,19 @@ validate80.errors = [{instancePath:instancePath+"/creditsSpent",schemaPath:"spec
 return false;
 }
 }
-var valid0 = _errs35 === errors;
+var valid0 = _errs37 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.unchargedCredits !== undefined){
-let data15 = data.unchargedCredits;
-const _errs38 = errors;
-const _errs39 = errors;
-if(errors === _errs39){
-if(typeof data15 === "string"){
-if(!pattern19.test(data15)){
+let data16 = data.unchargedCredits;
+const _errs40 = errors;
+const _errs41 = errors;
+if(errors === _errs41){
+if(typeof data16 === "string"){
+if(!pattern19.test(data16)){
 validate80.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -9238,10 +9263,11 @@ validate80.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs38 === errors;
+var valid0 = _errs40 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -23863,13 +23889,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.creditsReserved !== undefined){
-let data13 = data.creditsReserved;
+if(data.meteredByProxy !== undefined){
 const _errs32 = errors;
-const _errs33 = errors;
-if(errors === _errs33){
-if(typeof data13 === "string"){
-if(!pattern19.test(data13)){
+if(typeof data.meteredByProxy !== "boolean"){
+validate258.errors = [{instancePath:instancePath+"/meteredByProxy",schemaPath:"#/properties/meteredByProxy/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs32 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.creditsReserved !== undefined){
+let data14 = data.creditsReserved;
+const _errs34 = errors;
+const _errs35 = errors;
+if(errors === _errs35){
+if(typeof data14 === "string"){
+if(!pattern19.test(data14)){
 validate258.errors = [{instancePath:instancePath+"/creditsReserved",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -23879,19 +23917,19 @@ validate258.errors = [{instancePath:instancePath+"/creditsReserved",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs32 === errors;
+var valid0 = _errs34 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.creditsSpent !== undefined){
-let data14 = data.creditsSpent;
-const _errs35 = errors;
-const _errs36 = errors;
-if(errors === _errs36){
-if(typeof data14 === "string"){
-if(!pattern19.test(data14)){
+let data15 = data.creditsSpent;
+const _errs37 = errors;
+const _errs38 = errors;
+if(errors === _errs38){
+if(typeof data15 === "string"){
+if(!pattern19.test(data15)){
 validate258.errors = [{instancePath:instancePath+"/creditsSpent",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -23901,19 +23939,19 @@ validate258.errors = [{instancePath:instancePath+"/creditsSpent",schemaPath:"spe
 return false;
 }
 }
-var valid0 = _errs35 === errors;
+var valid0 = _errs37 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.unchargedCredits !== undefined){
-let data15 = data.unchargedCredits;
-const _errs38 = errors;
-const _errs39 = errors;
-if(errors === _errs39){
-if(typeof data15 === "string"){
-if(!pattern19.test(data15)){
+let data16 = data.unchargedCredits;
+const _errs40 = errors;
+const _errs41 = errors;
+if(errors === _errs41){
+if(typeof data16 === "string"){
+if(!pattern19.test(data16)){
 validate258.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -23923,10 +23961,11 @@ validate258.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:
 return false;
 }
 }
-var valid0 = _errs38 === errors;
+var valid0 = _errs40 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -485,7 +485,7 @@ return errors === 0;
 export const AcpPromptResultMeta = validate15;
 const schema25 = {"description":"Result of a turn, sent as `_meta` of the response to `session/prompt`.","type":"object","properties":{"turnId":{"description":"The turn that has ended.","$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"description":"Tokens used by the turn, and its cost.","$ref":"spec://protocol/#/$defs/TurnUsage"},"duplicate":{"description":"True if `clientTurnId` was used before and the turn was started by an earlier prompt.","type":"boolean"}},"required":["turnId"],"$id":"spec://export/AcpPromptResultMeta"};
 const schema26 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema27 = {"description":"Usage of a turn as reported by the agent.","type":"object","properties":{"inputTokens":{"description":"Input tokens, including cached ones; 0 if the agent reported none.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens, including those of the agent's reasoning; 0 if the agent reported none.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"models":{"description":"Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the\nrequests of their subagents only here.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelUsage"},"maxItems":50},"cost":{"description":"Cost of the turn. Absent if the agent reported none.","$ref":"spec://protocol/#/$defs/Cost"},"credits":{"description":"Credits that the turn was charged. Absent if it is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["inputTokens","outputTokens"]};
+const schema27 = {"description":"Usage of a turn as reported by the agent.","type":"object","properties":{"inputTokens":{"description":"Input tokens, including cached ones; 0 if the agent reported none.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens, including those of the agent's reasoning; 0 if the agent reported none.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"models":{"description":"Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the\nrequests of their subagents only here.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelUsage"},"maxItems":50},"cost":{"description":"Cost of the turn. Absent if the agent reported none.","$ref":"spec://protocol/#/$defs/Cost"},"meteredByProxy":{"description":"True if the key proxy has counted the tokens in the provider's responses. Absent if the agent has reported them.","type":"boolean"},"credits":{"description":"Credits that the turn was charged. Absent if it is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["inputTokens","outputTokens"]};
 const schema37 = {"description":"Amount of money or credits as a decimal number. Sent as a string to avoid rounding errors.","type":"string","pattern":"^-?\\d{1,18}(\\.\\d{1,18})?$"};
 const schema32 = {"description":"Tokens that a turn has used with one model.","type":"object","properties":{"model":{"description":"Name of the model, as the agent reports it.","type":"string","minLength":1,"maxLength":200},"inputTokens":{"description":"Input tokens, including cached ones.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens, including those of reasoning.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that were read from a cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"credits":{"description":"Credits that these tokens were charged. Absent if they were not charged by themselves.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price of these tokens in a turn that is not charged. Absent if they have no price by themselves.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["model","inputTokens","outputTokens"]};
 const pattern4 = new RegExp("^-?\\d{1,18}(\\.\\d{1,18})?$");
@@ -897,13 +897,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.credits !== undefined){
-let data7 = data.credits;
+if(data.meteredByProxy !== undefined){
 const _errs17 = errors;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data7 === "string"){
-if(!pattern4.test(data7)){
+if(typeof data.meteredByProxy !== "boolean"){
+validate16.errors = [{instancePath:instancePath+"/meteredByProxy",schemaPath:"#/properties/meteredByProxy/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.credits !== undefined){
+let data8 = data.credits;
+const _errs19 = errors;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data8 === "string"){
+if(!pattern4.test(data8)){
 validate16.errors = [{instancePath:instancePath+"/credits",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -913,19 +925,19 @@ validate16.errors = [{instancePath:instancePath+"/credits",schemaPath:"spec://pr
 return false;
 }
 }
-var valid0 = _errs17 === errors;
+var valid0 = _errs19 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.unchargedCredits !== undefined){
-let data8 = data.unchargedCredits;
-const _errs20 = errors;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data8 === "string"){
-if(!pattern4.test(data8)){
+let data9 = data.unchargedCredits;
+const _errs22 = errors;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data9 === "string"){
+if(!pattern4.test(data9)){
 validate16.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -935,10 +947,11 @@ validate16.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = _errs22 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -6401,13 +6414,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.credits !== undefined){
-let data7 = data.credits;
+if(data.meteredByProxy !== undefined){
 const _errs17 = errors;
-const _errs18 = errors;
-if(errors === _errs18){
-if(typeof data7 === "string"){
-if(!pattern4.test(data7)){
+if(typeof data.meteredByProxy !== "boolean"){
+validate72.errors = [{instancePath:instancePath+"/meteredByProxy",schemaPath:"#/properties/meteredByProxy/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.credits !== undefined){
+let data8 = data.credits;
+const _errs19 = errors;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data8 === "string"){
+if(!pattern4.test(data8)){
 validate72.errors = [{instancePath:instancePath+"/credits",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -6417,19 +6442,19 @@ validate72.errors = [{instancePath:instancePath+"/credits",schemaPath:"spec://pr
 return false;
 }
 }
-var valid0 = _errs17 === errors;
+var valid0 = _errs19 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.unchargedCredits !== undefined){
-let data8 = data.unchargedCredits;
-const _errs20 = errors;
-const _errs21 = errors;
-if(errors === _errs21){
-if(typeof data8 === "string"){
-if(!pattern4.test(data8)){
+let data9 = data.unchargedCredits;
+const _errs22 = errors;
+const _errs23 = errors;
+if(errors === _errs23){
+if(typeof data9 === "string"){
+if(!pattern4.test(data9)){
 validate72.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -6439,10 +6464,11 @@ validate72.errors = [{instancePath:instancePath+"/unchargedCredits",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = _errs22 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -1187,6 +1187,7 @@ export function serializeTurnUsage(value: TurnUsage): string {
   if (value.cacheWriteTokens !== undefined) json += ",\"cacheWriteTokens\":" + jsonNumber(value.cacheWriteTokens);
   if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeModelUsage).join(",")}]`;
   if (value.cost !== undefined) json += ",\"cost\":" + serializeCost(value.cost);
+  if (value.meteredByProxy !== undefined) json += ",\"meteredByProxy\":" + value.meteredByProxy;
   if (value.credits !== undefined) json += ",\"credits\":" + JSON.stringify(value.credits);
   if (value.unchargedCredits !== undefined) json += ",\"unchargedCredits\":" + JSON.stringify(value.unchargedCredits);
   return json + "}";
@@ -1390,6 +1391,7 @@ export function serializeAgent(value: Agent): string {
   if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeAgentModel).join(",")}]`;
   if (value.pricing !== undefined) json += ",\"pricing\":" + serializeAgentPricing(value.pricing);
   if (value.sandbox !== undefined) json += ",\"sandbox\":" + serializeAgentSandbox(value.sandbox);
+  if (value.meteredByProxy !== undefined) json += ",\"meteredByProxy\":" + value.meteredByProxy;
   if (value.personalCredentials !== undefined) json += ",\"personalCredentials\":" + (JSON.stringify(value.personalCredentials) ?? "null");
   if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
   return json + "}";
@@ -2005,6 +2007,7 @@ function logUsageUpdated(value: LogBody<UsageUpdated>, head: string): string {
   if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeModelUsage).join(",")}]`;
   if (value.cost !== undefined) json += ",\"cost\":" + serializeCost(value.cost);
   if (value.context !== undefined) json += ",\"context\":" + serializeContextSize(value.context);
+  if (value.meteredByProxy !== undefined) json += ",\"meteredByProxy\":" + value.meteredByProxy;
   if (value.creditsReserved !== undefined) json += ",\"creditsReserved\":" + JSON.stringify(value.creditsReserved);
   if (value.creditsSpent !== undefined) json += ",\"creditsSpent\":" + JSON.stringify(value.creditsSpent);
   if (value.unchargedCredits !== undefined) json += ",\"unchargedCredits\":" + JSON.stringify(value.unchargedCredits);

@@ -39,12 +39,6 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
       "Codex streams output only after a command's first 150 ms, and `codex-acp` omits the whole output at the end if any was streamed. It sends it only in a replay of the entire session.",
   },
   {
-    check: "counts the tokens of every request",
-    agents: ["opencode"],
-    failure: /counts 1000 of 3000/,
-    cause: "OpenCode reports only the tokens of a turn's last request, once at its end. The cost that it reports covers all requests.",
-  },
-  {
     check: "shows which sub-agent made a call",
     agents: ["gemini", "opencode"],
     failure: /no call of the sub-agent/,

@@ -72,6 +72,10 @@ export interface KnownAgent {
   /** `_meta` of the client's capabilities without which `session/delete` only archives a session. */
   readonly deletionMeta?: Readonly<Record<string, unknown>>;
   readonly fork?: ForkFacts;
+  /** Providers whose keys it uses for its model. All by default. */
+  readonly keyProviders?: readonly KeyProvider[];
+  /** Its way to the key proxy, if it ignores the providers' usual variables for a base URL. */
+  readonly providerConfig?: ProviderConfig;
   readonly home: HomeFacts;
 }
 
@@ -94,6 +98,25 @@ export interface HomeFacts {
   readonly data: readonly string[];
   /** Folders that it needs for `session/fork`. */
   readonly conversations?: readonly string[];
+}
+
+export type KeyProvider = "anthropic" | "openai" | "gemini" | "vertex";
+
+/** An environment variable with JSON that overrides an agent's configuration files. */
+export interface ProviderConfig {
+  readonly variable: string;
+  /** Those files in the home folder, as JSON or TOML. */
+  readonly files: readonly string[];
+  /** File with a sign-in that it uses in place of a key. The variable is not set then. */
+  readonly preferredSignIn?: string;
+  readonly providers: {
+    readonly [Name in KeyProvider]?: {
+      /** Location of the provider's base URL. */
+      readonly urlPath: readonly string[];
+      /** Further settings, in which `$URL` and `$KEY_VARIABLE` are replaced. */
+      readonly defaults: object;
+    };
+  };
 }
 
 /** Folders in which an agent stores the sessions of each workspace. */
@@ -133,6 +156,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["claude", "claude-code", "claude-code-acp", "claude-agent-acp"],
     optionalHosts: ["http-intake.logs.us5.datadoghq.com", "browser-intake-us5-datadoghq.com", "cdn.growthbook.io"],
     skillsFolder: ".claude/skills",
+    keyProviders: ["anthropic"],
     subagentCapabilities: { _meta: { "subagent-transcript": true } },
     commandVariable: "CLAUDE_CODE_CHILD_SESSION",
     sessionMeta: {
@@ -169,6 +193,22 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["codex", "codex-acp"],
     optionalHosts: ["ab.chatgpt.com"],
     skillsFolder: ".agents/skills",
+    keyProviders: ["openai"],
+    providerConfig: {
+      variable: "CODEX_CONFIG",
+      files: [".codex/config.toml"],
+      preferredSignIn: ".codex/auth.json",
+      providers: {
+        openai: {
+          urlPath: ["openai_base_url"],
+          // With its built-in provider, it would store the placeholder as its sign-in, and try a WebSocket first.
+          defaults: {
+            model_provider: "key-proxy",
+            model_providers: { "key-proxy": { name: "OpenAI", base_url: "$URL", env_key: "$KEY_VARIABLE", wire_api: "responses" } },
+          },
+        },
+      },
+    },
     // It then reports the whole output of a command that reads, lists or searches, instead of streaming all but the start.
     outputCapabilities: { _meta: { terminal_output: true } },
     omitsSubagentTokens: true,
@@ -193,6 +233,11 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["opencode", "opencode-ai"],
     skillsFolder: ".opencode/skills",
+    providerConfig: {
+      variable: "OPENCODE_CONFIG_CONTENT",
+      files: [".config/opencode/opencode.json", ".config/opencode/opencode.jsonc"],
+      providers: { anthropic: openCodeProvider("anthropic"), openai: openCodeProvider("openai"), gemini: openCodeProvider("google") },
+    },
     // Its only method reports success without signing in.
     signIn: { methods: [] },
     checkEnv: { OPENCODE_DB: ":memory:" },
@@ -213,6 +258,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["gemini", "gemini-cli"],
     optionalHosts: ["play.googleapis.com"],
     skillsFolder: ".gemini/skills",
+    keyProviders: ["gemini", "vertex"],
     mcpEnvironment: { GEMINI_CLI_TRUST_WORKSPACE: "true" },
     signIn: {
       methods: ["oauth-personal"],
@@ -241,6 +287,19 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     },
   },
 ];
+
+function openCodeProvider(id: string): NonNullable<ProviderConfig["providers"][KeyProvider]> {
+  return {
+    urlPath: ["provider", id, "options", "baseURL"],
+    defaults: { provider: { [id]: { options: { apiKey: "{env:$KEY_VARIABLE}" } } } },
+  };
+}
+
+/** Returns the `providerConfig` of an entry's program. An unknown program gets all of them, because it may be a wrapper. Pure. */
+export function providerConfigsOf(entry: AgentConfig): ProviderConfig[] {
+  const known = knownAgentOf(entry);
+  return (known === undefined ? KNOWN_AGENTS : [known]).flatMap(({ providerConfig }) => providerConfig ?? []);
+}
 
 export const KNOWN_HOMES: readonly HomeFacts[] = KNOWN_AGENTS.map(({ home }) => home);
 

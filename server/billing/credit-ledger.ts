@@ -1,6 +1,6 @@
 import type { AgentPricing, TurnUsage } from "../../generated/gateway/types.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
-import { heldWhere, releaseSession, releaseTurn } from "../core/storage/credit-entries.ts";
+import { chargeTurn, countUnchargedTurn, heldWhere, releaseSession, releaseTurn } from "../core/storage/credit-entries.ts";
 import { BY_GATEWAY, journalEntry } from "../core/storage/journal-entry.ts";
 import type { Statement } from "../core/storage/requests.ts";
 import type { Storage } from "../core/storage/storage.ts";
@@ -37,6 +37,13 @@ export class CreditLedger {
       cost: (usage: TurnUsage | null) => turnCost(pricing, usage),
       release: async (turnId) => void (await this.#storage.transact(registryOf(tenantId), releaseTurn(sessionId, turnId, this.#now()))),
     };
+  }
+
+  /** Charges a check of an agent, in millionths, and releases its reservation. It has no log whose end would do that. */
+  async chargeCheck(tenantId: string, sessionId: string, turnId: string, amount: number): Promise<void> {
+    const now = this.#now();
+    const charge = amount === 0 ? [] : [chargeTurn(sessionId, turnId, amount, now), countUnchargedTurn(sessionId, turnId, amount)];
+    await this.#storage.transact(registryOf(tenantId), [...charge, ...releaseTurn(sessionId, turnId, now)]);
   }
 
   /**

@@ -34,7 +34,9 @@ export function turnCost(pricing: AgentPricing, usage: TurnUsage | null): TurnCo
   const turn = toScaled(pricing.turn ?? "0", CREDIT_PLACES);
   const { cost, models = [] } = usage;
   const ofCurrency = new Map(Object.entries(pricing.cost ?? {})).get(cost?.currency ?? "");
-  if (cost !== undefined && ofCurrency !== undefined) return { total: limited(turn + product(ofCurrency, cost.amount)) };
+  // The agent's cost omits the requests of its commands, so it counts only if the counted tokens have no price.
+  const isByTokens = usage.meteredByProxy === true && tokenPrices(pricing).some(isPositive);
+  if (cost !== undefined && ofCurrency !== undefined && !isByTokens) return { total: limited(turn + product(ofCurrency, cost.amount)) };
   if (models.length === 0) return { total: limited(turn + tokenCost(pricing, usage)) };
   const costs = models.map((model) => tokenCost(pricingOf(pricing, model.model), model));
   return { total: limited(costs.reduce((sum, one) => sum + one, turn)), models: costs.map(limited) };
@@ -43,14 +45,27 @@ export function turnCost(pricing: AgentPricing, usage: TurnUsage | null): TurnCo
 /** Returns whether any turn of an agent can cost more than nothing. Pure. */
 export function costsCredits(pricing: AgentPricing | undefined): boolean {
   if (pricing === undefined) return false;
-  const { reserve, unreported = reserve, turn, cost = {}, models = {} } = pricing;
-  const ofTokens = [pricing, ...Object.values(models)].flatMap((one) => [
-    one.inputTokens,
-    one.cachedInputTokens,
-    one.cacheWriteTokens,
-    one.outputTokens,
-  ]);
-  return [unreported, turn, ...Object.values(cost), ...ofTokens].some((price) => price !== undefined && toMicros(price) > 0);
+  const { reserve, unreported = reserve, turn, cost = {} } = pricing;
+  return [unreported, turn, ...Object.values(cost), ...tokenPrices(pricing)].some(isPositive);
+}
+
+/** Returns the most that a request to a model adds to the cost of a turn. Pure. */
+export function requestCost(costOf: (usage: TurnUsage) => TurnCost, { model, inputTokens, outputTokens }: ModelUsage): number {
+  const costWith = (cacheWriteTokens: number) => {
+    const tokens = { inputTokens, cacheWriteTokens, outputTokens };
+    return costOf({ ...tokens, models: [{ model, ...tokens }] }).total;
+  };
+  // The provider may write all input to its cache, which can cost more than reading it.
+  return Math.max(costWith(0), costWith(inputTokens)) - costOf({ inputTokens: 0, outputTokens: 0 }).total;
+}
+
+function tokenPrices(pricing: AgentPricing): (string | undefined)[] {
+  const all = [pricing, ...Object.values(pricing.models ?? {})];
+  return all.flatMap((one) => [one.inputTokens, one.cachedInputTokens, one.cacheWriteTokens, one.outputTokens]);
+}
+
+function isPositive(price: string | undefined): boolean {
+  return price !== undefined && toMicros(price) > 0;
 }
 
 function limited(cost: bigint): number {

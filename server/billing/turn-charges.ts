@@ -2,7 +2,7 @@ import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import type { ErrorCode, ModelUsage, TurnUsage } from "../../generated/gateway/types.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
-import { fromMicros, type TurnCost } from "./credits.ts";
+import { fromMicros, requestCost, type TurnCost } from "./credits.ts";
 
 /** Share of the reserved credits that a turn may use before it reserves more. */
 const USABLE = 0.8;
@@ -43,6 +43,16 @@ export interface TurnCredits {
   cost(usage: TurnUsage | null): TurnCost;
   /** Releases all credits reserved for a turn that will not run. */
   release(turnId: string): Promise<void>;
+}
+
+/** Credits that a turn needs in all before the key proxy sends a request, in millionths. */
+export interface CreditNeed {
+  /** With the longest answer. */
+  readonly total: number;
+  /** With the input only. */
+  readonly least: number;
+  /** Whether no other request of the turn is running, whose end would return credits. */
+  readonly isOnly: boolean;
 }
 
 interface Account extends ChargedTurn {
@@ -135,6 +145,32 @@ export class TurnCharges {
     await this.#unlessRejected(account, () => this.#reserveFor(account, next));
   }
 
+  /**
+   * Reserves credits for a request of the key proxy. Calls `onUnfunded` if that is rejected and no other request is running.
+   *
+   * @returns the credits of the turn that balance and budgets cover, in millionths; 0 if they do not cover `least`
+   */
+  async cover(turnId: string, { total, least, isOnly }: CreditNeed): Promise<number> {
+    const account = this.#accounts.get(turnId);
+    if (!account) return account === null ? Number.MAX_SAFE_INTEGER : 0;
+    const { credits, onUnfunded } = this.#options;
+    // A further step spares the next requests this call, and lets the turn continue while the gateway is away.
+    for (const covered of account.isUnfunded ? [] : new Set([total + credits.step, total, least])) {
+      try {
+        // Only a reservation that grows is checked, and the present one may exceed the balance.
+        const reserved = await credits.reserve(account, Math.max(total, covered, account.reserved + 1), covered);
+        account.reserved = reserved?.amount ?? account.reserved;
+        return covered;
+      } catch (error) {
+        if (!(error instanceof GatewayError)) throw error;
+        if (covered !== least || !isOnly || !this.has(turnId)) continue;
+        account.isUnfunded = true;
+        onUnfunded(turnId, error);
+      }
+    }
+    return 0;
+  }
+
   /** Called when the agent receives a turn, or continues one that it has started by itself. */
   prompted(turnId: string, startedByAgent: boolean): void {
     const account = this.#accounts.get(turnId);
@@ -159,7 +195,8 @@ export class TurnCharges {
         return account ? { ...event, usage: this.#final(account, event.usage) } : event;
       case "turn_error":
         this.#accounts.delete(event.turnId);
-        return account && account.usage !== null && UNFUNDED.has(event.code)
+        // A member can make a turn fail after the proxy has served it.
+        return account && account.usage !== null && (UNFUNDED.has(event.code) || account.usage.meteredByProxy)
           ? { ...event, usage: this.#final(account, account.usage) }
           : event;
       default:
@@ -172,7 +209,7 @@ export class TurnCharges {
     account.largest = Math.max(account.largest, total - account.spent);
     account.spent = total;
     account.usage = usage;
-    if (account.isAnnounced) return;
+    if (account.isAnnounced || usage.meteredByProxy) return;
     account.reserving ??= this.#unlessRejected(account, () => this.#reserveMore(account)).finally(() => {
       account.reserving = null;
     });
@@ -195,12 +232,7 @@ export class TurnCharges {
   /** Reserves what a request may cost. The balance has to cover its input, and as much as the largest request so far. */
   async #reserveFor(account: Account, { model, inputTokens, outputTokens }: ModelUsage): Promise<void> {
     const { credits } = this.#options;
-    const costOf = (output: number, cacheWriteTokens: number) => {
-      const tokens = { inputTokens, cacheWriteTokens, outputTokens: output };
-      return credits.cost({ ...tokens, models: [{ model, ...tokens }] }).total - credits.cost(NO_TOKENS).total;
-    };
-    // The provider may write all input to its cache, which can cost more than reading it.
-    const costWith = (output: number) => Math.max(costOf(output, 0), costOf(output, inputTokens));
+    const costWith = (output: number) => requestCost(credits.cost, { model, inputTokens, outputTokens: output });
     const spent = credits.cost(account.usage ?? NO_TOKENS).total;
     const least = spent + Math.max(costWith(0), account.largest);
     const total = Math.max(least, spent + costWith(outputTokens));

@@ -3,7 +3,7 @@ import type { RunTurnReceived } from "../../generated/gateway/handlers.ts";
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
 import type { AgentCommand, ModelUsage, QueuedTurn, StateSnapshot } from "../../generated/gateway/types.ts";
 import type { AgentSettings } from "../agents/runtime/agent-settings.ts";
-import { TurnCharges, type TurnCredits } from "../billing/turn-charges.ts";
+import { type CreditNeed, TurnCharges, type TurnCredits } from "../billing/turn-charges.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import { GatewayError } from "../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../core/storage/kept-answer.ts";
@@ -149,6 +149,7 @@ export class SessionRuntime {
       mcpServers: () => this.#mcpServers,
       hostOf: (turnId: string) => this.#hosts.of(turnId),
       whenFunded: (turnId: string, next?: ModelUsage) => this.#charges.whenFunded(turnId, next),
+      cover: (turnId: string, need: CreditNeed) => this.#charges.cover(turnId, need),
     };
     this.#driver = options.hosting === null ? new AgentDriver(driver) : new RemoteDriver({ ...driver, ...options.hosting });
     this.agent = new AgentControl(this.#loop, options.log, this.#driver);

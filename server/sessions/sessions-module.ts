@@ -64,12 +64,13 @@ export function sessionsModule(
 ) {
   const { catalogue, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
   const { layout } = storage;
-  const checks = new AgentChecks({ catalogue, provisions, layout, now, warn: (message, detail) => log.warn({ detail }, message) });
+  const checks = new AgentChecks({ catalogue, provisions, ledger: credits, layout, now, warn: (message, detail) => log.warn({ detail }, message) });
   const inheritsHome = config.devMode || parts.sandboxPolicy.isEarlierInstallation;
   const homes = new SessionHomes({ layout, catalogue, developerTenant, inheritsHome, env: process.env, now, log });
   const copies = new CopyRemover({ storage, checks, homes, gateways, now, log });
   const mcpServers = new McpServers({ storage, store: new McpServerStore(storage, secrets), catalogue, networks: config.webhookNetworks });
   provisions.add(mcpServers.provide);
+  provisions.add(async ({ session }) => ({ placeholderFile: layout.keyPlaceholder(session.id) }));
   provisions.add(homes.provide);
   const scopeOf = initialScope(personal, catalogue);
   const summaryFor = async (caller: Pick<Membership, "tenantId" | "userId" | "key">, agentType: string) =>

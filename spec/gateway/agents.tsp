@@ -367,6 +367,12 @@ model Agent {
   /** Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine. */
   sandbox?: AgentSandbox;
 
+  /**
+   * Whether the key proxy holds the key of the agent's model and counts its tokens. False if the agent uses a sign-in or runs without a
+   * sandbox: usage is then what it reports. Present only for agents of the kind `acp`.
+   */
+  meteredByProxy?: boolean;
+
   /** Names of the personal credentials that the agent uses if a member stores them. Absent if there are none. */
   personalCredentials?: string[];
 

@@ -85,6 +85,9 @@ model TurnUsage {
   /** Cost of the turn. Absent if the agent reported none. */
   cost?: Cost;
 
+  /** True if the key proxy has counted the tokens in the provider's responses. Absent if the agent has reported them. */
+  meteredByProxy?: boolean;
+
   /** Credits that the turn was charged. Absent if it is not charged. */
   credits?: Decimal;
 

@@ -62,7 +62,7 @@ export async function openSession(
   agent: ClientContext,
   authentication: Authentication,
   root: string,
-  { memory, conversation, warn, signal, provisions, mcpServers }: AgentContext,
+  { memory, conversation, warn, signal, provisions, mcpServers, sandbox }: AgentContext,
   knownAgent: () => KnownAgent | undefined,
 ): Promise<OpenSession> {
   try {
@@ -75,7 +75,8 @@ export async function openSession(
     const canFork = announces(initialized, "fork") && fork.staysInFolder !== true;
     const abilities = { promptCapabilities, canSteer: announcesSteering(initialized), canFork };
     const meta = sessionMeta === undefined ? {} : { _meta: sessionMeta };
-    const opening = { cwd: root, mcpServers: usableServers({ provisions, mcpServers, warn }, initialized), ...meta };
+    const servers = usableServers({ provisions, mcpServers, warn }, initialized);
+    const opening = { cwd: root, mcpServers: servers.map((server) => sandbox.adaptServer?.(server) ?? server), ...meta };
     const stored = await readStoredSession(memory);
     let reason = stored === null ? "The agent was started here for the first time." : "The agent does not support reopening sessions.";
     if (stored?.attempts !== undefined) {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { addReported, reportedUsage } from "./reported-usage.ts";
+import { addReported } from "../runtime/token-counts.ts";
+import { reportedUsage } from "./reported-usage.ts";
 
 /** Responses in the form of the agents that people use, and the gateway's count. */
 test.each([

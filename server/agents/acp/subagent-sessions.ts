@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { isRecord } from "../../core/util/is-record.ts";
+import { count } from "../runtime/token-counts.ts";
 import { type Fields, fieldsAt, textField } from "./json-fields.ts";
-import { count } from "./reported-usage.ts";
 import { withParent } from "./tool-calls.ts";
 import { SUBAGENT_REQUEST } from "./usage-meter.ts";
 

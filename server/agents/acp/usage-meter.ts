@@ -2,9 +2,10 @@ import type { ContextSize, Cost } from "../../../generated/gateway/types.ts";
 import { fromScaled, toScaled } from "../../core/util/decimal.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
+import { addReported, count, type ReportedUsage, sum } from "../runtime/token-counts.ts";
 import { COST_PLACES, CostCounter } from "./cost-counter.ts";
 import type { Fields } from "./json-fields.ts";
-import { addReported, count, type ReportedUsage, reportedUsage, sum } from "./reported-usage.ts";
+import { reportedUsage } from "./reported-usage.ts";
 
 /** Larger amounts are considered errors, and would have no precise fraction. */
 const MAX_AMOUNT = 1e12;

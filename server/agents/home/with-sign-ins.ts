@@ -9,6 +9,7 @@ export function withSignIns(sandbox: Sandbox, home: PrivateHome | undefined, war
   const copies = new SignInCopies(home.path, home.signIns, (error) => warn("copying a sign-in failed", { reason: String(error) }));
   return {
     start: (command) => copies.open().then(() => sandbox.start(command)),
+    adaptServer: (server) => sandbox.adaptServer?.(server) ?? server,
     processes: (variable) => sandbox.processes(variable),
     signal: (ids, signal) => sandbox.signal(ids, signal),
     async close() {

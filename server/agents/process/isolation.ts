@@ -57,4 +57,6 @@ export interface PrivateHome {
   readonly signIns?: readonly HomeFile[];
   /** Whether `HOME` may name the gateway's home folder, because `mounts` contains it or parts of it. */
   readonly mountsGatewayHome?: boolean;
+  /** Settings files of which it has copies, and whose originals no session can change. */
+  readonly operatorSettings?: readonly HomeFile[];
 }

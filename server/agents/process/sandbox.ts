@@ -1,3 +1,4 @@
+import type { McpServer } from "@agentclientprotocol/sdk";
 import type { Command, RunningProcess } from "../process/process-group.ts";
 
 /** A process of a sandbox. IDs are valid only for that sandbox. */
@@ -18,6 +19,8 @@ export interface Sandbox {
    * @throws AgentError if the sandbox cannot be opened
    */
   start(command: Command): Promise<RunningProcess>;
+  /** Returns an MCP server as a running agent receives it, to start it by itself. Omitted if that changes nothing. */
+  adaptServer?(server: McpServer): McpServer;
   /**
    * Returns the running programs and their descendants.
    *

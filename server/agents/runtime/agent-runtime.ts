@@ -147,6 +147,8 @@ export interface AgentProvisions {
   readonly signInFolder?: string | undefined;
   /** Whether the session has a key or a sign-in of its creator. It then shares no package cache with other people. */
   readonly isPersonal?: boolean | undefined;
+  /** File outside of the sandbox in which the key proxy keeps the placeholders of the session. */
+  readonly placeholderFile?: string | undefined;
 }
 
 export const NO_PROVISIONS: AgentProvisions = { environment: {}, apiKey: null, secrets: [], instructions: "" };

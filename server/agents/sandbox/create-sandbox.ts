@@ -3,6 +3,9 @@ import { withSignIns } from "../home/with-sign-ins.ts";
 import { NoSandbox } from "../process/no-sandbox.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentContext, AgentEvent, AgentProvisions } from "../runtime/agent-runtime.ts";
+import { hasModelKeys, replacedVariables } from "./keys/key-plan.ts";
+import { KeyProxy } from "./keys/key-proxy.ts";
+import type { RequestMeter } from "./keys/request-meter.ts";
 import { LimitsPart } from "./limits/limits-part.ts";
 import { SessionNetwork } from "./network/session-network.ts";
 import { RunnerSandbox } from "./runner-sandbox.ts";
@@ -12,6 +15,8 @@ export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">
   /** The agent's entry in the catalogue; undefined for programs of the gateway itself. */
   readonly entry: AgentConfig | undefined;
   readonly provisions: AgentProvisions;
+  /** Account for requests to models. Without it, the key proxy rejects them. */
+  readonly meter?: RequestMeter | undefined;
   /** Shows an event in the running turn, else at the start of the next one. */
   readonly report: (event: AgentEvent) => void;
 }
@@ -21,6 +26,9 @@ export function createSandbox(options: SandboxOptions): Sandbox {
   const { isolation, home } = options.provisions;
   if (isolation === undefined) return withSignIns(new NoSandbox(), home, options.warn);
   const parts: SandboxPart[] = [new LimitsPart(isolation, options)];
-  if (!isolation.sharesNetwork) parts.push(new SessionNetwork({ ...options, isolation }));
+  const keys = { ...options, gateway: process.env };
+  const isReplaced = (variable: string) => replacedVariables(keys).includes(variable);
+  if (!isolation.sharesNetwork) parts.push(new SessionNetwork({ ...options, isolation, isReplaced }));
+  if (hasModelKeys(keys)) parts.push(new KeyProxy(keys));
   return withSignIns(new RunnerSandbox({ ...options, isolation, home, parts }), home, options.warn);
 }

@@ -1,3 +1,4 @@
+import type { McpServer } from "@agentclientprotocol/sdk";
 import { whenNotHeld, workGuard } from "../../core/util/work-guard.ts";
 import type { Command, RunningProcess } from "../process/process-group.ts";
 import type { Sandbox, SandboxProcess } from "../process/sandbox.ts";
@@ -24,6 +25,10 @@ export class RunnerSandbox implements Sandbox {
     for (const part of this.#options.parts) command = (await part.adapt?.(command)) ?? command;
     await whenNotHeld();
     return runner.start(command);
+  }
+
+  adaptServer(given: McpServer): McpServer {
+    return this.#options.parts.reduce((server, part) => part.adaptServer?.(server) ?? server, given);
   }
 
   async processes(variable?: string): Promise<SandboxProcess[]> {

@@ -1,4 +1,5 @@
 import type { Duplex } from "node:stream";
+import type { McpServer } from "@agentclientprotocol/sdk";
 import type { Command } from "../process/process-group.ts";
 
 /** A sandbox whose runner has started. */
@@ -21,6 +22,8 @@ export interface SandboxPart {
   open(sandbox: OpenSandbox): Promise<void>;
   /** Returns the command that runs in place of the given one. */
   adapt?(command: Command): Command | Promise<Command>;
+  /** See `Sandbox.adaptServer`. */
+  adaptServer?(server: McpServer): McpServer;
   /** Called each time that the sandbox has ended. */
   close(): Promise<void>;
 }

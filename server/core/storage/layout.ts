@@ -182,6 +182,11 @@ export class Layout {
     return join(this.session(sessionId), "agent.json");
   }
 
+  /** Random part of the placeholders that the programs of a session have in place of model keys. */
+  keyPlaceholder(sessionId: string): string {
+    return join(this.session(sessionId), "key-placeholder");
+  }
+
   /** Folder with the messages that a model agent has exchanged with its provider. */
   transcripts(sessionId: string): string {
     return join(this.session(sessionId), "transcripts");

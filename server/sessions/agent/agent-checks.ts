@@ -16,6 +16,7 @@ import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { newRecord } from "../session-record.ts";
 import { failureOf } from "./agent-failure.ts";
+import { type CheckCharges, type CheckLedger, checkCharges } from "./check-charges.ts";
 import type { Provisions, StartingSession } from "./provisions.ts";
 import { RejectedHosts } from "./rejected-hosts.ts";
 
@@ -28,6 +29,8 @@ const CHECKS_AT_ONCE = 4;
 export interface AgentChecksOptions {
   readonly catalogue: Pick<AgentCatalogue, "check" | "driven">;
   readonly provisions: Pick<Provisions, "collect">;
+  /** Without it, the key proxy rejects the requests of a check. */
+  readonly ledger?: CheckLedger;
   readonly layout: Layout;
   readonly now: () => number;
   /** Logs failures of the sandbox, whose causes the caller does not see. */
@@ -59,7 +62,7 @@ export class AgentChecks {
   }
 
   async #check(agentType: string, { tenantId, userId, key, deletesIn }: Caller, test: typeof checkRuntime): Promise<AgentCheck> {
-    const { catalogue, provisions, layout, now, warn = ignore, timeoutMs = CHECK_MS } = this.#options;
+    const { catalogue, provisions, ledger, layout, now, warn = ignore, timeoutMs = CHECK_MS } = this.#options;
     const startedAt = performance.now();
     const duration = () => ({ durationMs: Math.round(performance.now() - startedAt) });
     const signal = AbortSignal.timeout(timeoutMs);
@@ -68,6 +71,7 @@ export class AgentChecks {
     const workspace = layout.workspace(session.id);
     const hosts = new RejectedHosts();
     let sandbox: Sandbox | undefined;
+    let charges: CheckCharges | undefined;
     let secrets = new SecretValues([]);
     let reported: Pick<AgentCheck, "account"> = {};
     const settingsChanged: AgentContext["settingsChanged"] = ({ account }) => {
@@ -78,7 +82,8 @@ export class AgentChecks {
       const provided = await provisions.collect({ tenantId, session, workspace, signal, deletesIn, filesPlaced: async () => undefined });
       secrets = new SecretValues(provided.secrets);
       const { runtime, entry } = catalogue.driven(agentType);
-      sandbox = createSandbox({ entry, provisions: provided, workspace, report: (event) => hosts.filter(event), warn });
+      charges = ledger && checkCharges(ledger, { tenantId, userId }, session.id, entry?.pricing);
+      sandbox = createSandbox({ entry, meter: charges?.meter, provisions: provided, workspace, report: (event) => hosts.filter(event), warn });
       const context = contextOf({ sessionId: session.id, provisions: provided, sandbox, workspace, signal, settingsChanged });
       await untilAborted(test(runtime, context), signal, () => notReady(timeoutMs));
       return { ready: true, ...reported, ...duration() };
@@ -86,6 +91,7 @@ export class AgentChecks {
       return { ready: false, ...secrets.removeFrom(hosts.explain(failureOf(error, "AGENT_UNAVAILABLE"))), ...reported, ...duration() };
     } finally {
       await sandbox?.close();
+      await charges?.settle();
       // Provisions can have written to the folder of the session, too.
       await removeTree(layout.session(session.id));
     }

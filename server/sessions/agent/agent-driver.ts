@@ -8,6 +8,8 @@ import { type AgentContext, AgentError, type AgentInstance, type TurnInput } fro
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
+import { toMicros } from "../../billing/credits.ts";
+import type { CreditNeed } from "../../billing/turn-charges.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
 import type { AcceptedTurn, StoredAttachment } from "../../core/storage/accepted-turn.ts";
@@ -19,6 +21,7 @@ import { AgentProfile, type RequestedChange } from "./agent-profile.ts";
 import type { WantedSetting } from "./chosen-settings.ts";
 import { DrivenTurn, type OutputLog } from "./driven-turn.ts";
 import { IdleWatch } from "./idle-watch.ts";
+import { ProxyMeter } from "./proxy-meter.ts";
 import { redactedContext } from "./redacted-context.ts";
 import { SandboxReports } from "./sandbox-reports.ts";
 import { awaitChange, SettingsRestorer } from "./settings-restorer.ts";
@@ -28,6 +31,10 @@ import { SilenceWatch } from "./silence-watch.ts";
 const CAPTURE_GRACE_MS = 3_000;
 /** After the start timeout, time left for the agent to report why it was not ready, in ms. */
 const START_GRACE_MS = 3_000;
+/** Time for which a completed turn waits for its open requests to a model, in ms. Later ones are charged to another turn. */
+const COMPLETE_GRACE_MS = 3_000;
+/** The same for a turn that has not completed. Its requests are then cut off. */
+const STOP_GRACE_MS = 500;
 
 /** The part of `AgentContext` that does not depend on the current turn or client. */
 export type AgentEnvironment = Omit<
@@ -50,6 +57,8 @@ export interface AgentDriverOptions {
   state: () => Pick<SessionState, "settings" | "commands" | "queue">;
   /** See `DrivenTurnOptions`. */
   whenFunded: (turnId: string, next?: ModelUsage) => Promise<void>;
+  /** See `TurnCharges.cover`. */
+  cover: (turnId: string, need: CreditNeed) => Promise<number>;
   files: Pick<FileVersions, "captureAll" | "captureOne">;
   /** Returns the path of a file that the session has stored by its hash. */
   pathOf: (hash: string) => string;
@@ -66,6 +75,9 @@ export interface AgentDriverOptions {
 export class AgentDriver {
   readonly #options: AgentDriverOptions;
   readonly #sandboxReports = new SandboxReports(() => this.#turn);
+  readonly #meter = new ProxyMeter({ pricing: () => this.#options.agent.entry?.pricing, needTurn: () => this.#needTurn() });
+  /** Resolved when the running turn has to end soon, also if requests to a model are open. */
+  #hurry = Promise.withResolvers<void>();
   #instance: AgentInstance | undefined;
   #starting: AbortController | undefined;
   /** Receives the settings and commands of the current agent. An agent that is shutting down has none, so its reports are ignored. */
@@ -148,6 +160,7 @@ export class AgentDriver {
       onFlood: () => void this.#fail(turn, { code: "AGENT_FAILED", message: "The agent exceeded the output limit of a turn." }),
       onActivity: () => silence.reset(),
       whenFunded: (next) => this.#options.whenFunded(turnId, next),
+      replacesUsage: (event) => this.#meter.replaces(event),
     });
     const { silenceMs } = this.#options.agent;
     const silence = new SilenceWatch({
@@ -163,6 +176,14 @@ export class AgentDriver {
     this.#captureStop = new AbortController();
     this.#silence = silence;
     this.#sandboxReports.flush();
+    this.#hurry = Promise.withResolvers();
+    if (!isUnprompted) this.#hurry.resolve();
+    this.#meter.begin({
+      // A turn that the agent has started also runs if its reservation was rejected, until it is stopped.
+      covered: startedBy === "agent" ? 0 : toMicros(this.#options.agent.entry?.pricing?.reserve ?? "0"),
+      cover: (need) => turn.waitFor(this.#options.cover(turnId, need)),
+      emit: (event) => turn.emitCounted(event),
+    });
     const blocked = this.#restorer?.failure ?? null;
     // An agent that works by itself without its settings is shut down.
     if (blocked !== null && isUnprompted) return this.#fail(turn, blocked);
@@ -179,6 +200,12 @@ export class AgentDriver {
     } catch (error) {
       outcome = { kind: "failed", ...this.#failureOf(error, "AGENT_FAILED") };
     }
+    if (!this.#meter.isIdle) {
+      const grace = outcome.kind === "complete" ? COMPLETE_GRACE_MS : STOP_GRACE_MS;
+      const idle = this.#meter.whenIdle();
+      await Promise.race([idle, this.#hurry.promise.then(() => waitAtMost(idle, grace))]);
+      if (this.#turn !== turn) return;
+    }
     this.#isComplete = outcome.kind === "complete" && this.#stoppedTurnId !== turnId;
     await this.#endTurn(turn, { kind: "finished", turnId, outcome });
     this.#startIdleTimer();
@@ -191,14 +218,22 @@ export class AgentDriver {
     return { ...rest, path: this.#options.pathOf(hash) };
   }
 
-  /** Reports `unprompted_activity` if the agent is active without a turn, or has to answer late guidance. */
+  /** Asks for a turn to which requests of the key proxy can be charged. Returns false after a stop or failure, which they must not undo. */
+  #needTurn(): boolean {
+    if (this.#instance === undefined || !this.#isComplete) return false;
+    this.reportUnpromptedActivity();
+    return true;
+  }
+
+  /** Reports `unprompted_activity` if the agent is active without a turn, or if late guidance or requests to a model need one. */
   reportUnpromptedActivity(): void {
-    const isGuided = this.#isComplete && this.#lateGuidance.length > 0;
-    if (this.#instance?.isActive || isGuided) this.#options.report({ kind: "unprompted_activity", turnId: randomUUID() });
+    const isNeeded = this.#isComplete && (this.#lateGuidance.length > 0 || this.#meter.needsTurn);
+    if (this.#instance?.isActive || isNeeded) this.#options.report({ kind: "unprompted_activity", turnId: randomUUID() });
   }
 
   /** Asks the agent to end a turn that it has started by itself, because another turn is queued. */
   finishSoon(): void {
+    this.#hurry.resolve();
     this.#instance?.finishSoon?.();
   }
 
@@ -207,6 +242,8 @@ export class AgentDriver {
     clearTimeout(this.#stopTimer);
     this.#stoppedTurnId = turnId;
     this.#isComplete = false;
+    this.#hurry.resolve();
+    this.#meter.stop();
     this.#instance?.cancel();
     const capture = this.#captureStop;
     setTimeout(() => capture.abort(), timeoutMs + CAPTURE_GRACE_MS).unref();
@@ -248,6 +285,7 @@ export class AgentDriver {
   deactivate(): void {
     this.#clearTimers();
     this.#profile = undefined;
+    this.#meter.end(false);
     this.#turn?.close();
     this.#turn = undefined;
     this.#instance?.close().catch((error: unknown) => this.#options.warn("shutting down an agent failed", error));
@@ -319,6 +357,7 @@ export class AgentDriver {
       sandbox: createSandbox({
         ...environment,
         entry: agent.entry,
+        meter: this.#meter,
         mcpServers: mcpServers(),
         report: (event) => this.#sandboxReports.report(event),
       }),
@@ -337,7 +376,9 @@ export class AgentDriver {
         if (isCurrent()) report({ kind: "title", title });
       },
       activityStarted: () => {
-        if (isCurrent()) this.reportUnpromptedActivity();
+        if (!isCurrent()) return;
+        this.#hurry.resolve();
+        this.reportUnpromptedActivity();
       },
     };
   }
@@ -389,6 +430,7 @@ export class AgentDriver {
   #endTurn(turn: DrivenTurn, how: Input): Promise<void> {
     if (this.#turn !== turn) return Promise.resolve();
     this.#clearTimers();
+    this.#meter.end(this.#isComplete);
     turn.close();
     this.#turn = undefined;
     this.#ending = this.#captureFiles(turn.turnId).then(() => this.#options.report(how));

@@ -9,6 +9,7 @@ import type { SessionLog } from "../log/session-log.ts";
 import { limitEvent } from "../state/limit-event.ts";
 import type { Input, ProfileInput } from "../state/session-machine.ts";
 import { SYSTEM_USER } from "../state/session-state.ts";
+import type { UsageEvent } from "./proxy-meter.ts";
 import { type OutputWriter, RedactedWriter } from "./redacted-writer.ts";
 import { TurnWriter } from "./turn-writer.ts";
 
@@ -34,6 +35,8 @@ export interface DrivenTurnOptions {
   onActivity: () => void;
   /** Resolves when the credits that the turn needs are reserved, or it is being cancelled because there are none. */
   whenFunded: (next?: ModelUsage) => Promise<void>;
+  /** See `ProxyMeter.replaces`. */
+  replacesUsage: (event: UsageEvent) => boolean;
 }
 
 const DISMISSED: RequestAnswer = { dismissed: true };
@@ -46,7 +49,7 @@ export class DrivenTurn implements TurnOutput {
   readonly #openRequests = new Map<string, (answer: RequestAnswer) => void>();
   readonly #startSize: number;
   readonly #startTime = performance.now();
-  /** Number of calls of `ready` that have not resolved. */
+  /** Number of calls of `waitFor` that have not resolved. */
   #throttled = 0;
   /** Whether the agent has announced a wait for its model, and has not called `ready` since. */
   #isRetrying = false;
@@ -84,7 +87,13 @@ export class DrivenTurn implements TurnOutput {
 
   emit(event: AgentEvent): void {
     this.#isRetrying ||= event.type === "agent.retrying";
-    if (this.#acceptsOutput()) this.#writer.emit(event);
+    if (!this.#acceptsOutput() || (event.type === "usage.updated" && this.#options.replacesUsage(event))) return;
+    this.#writer.emit(event);
+  }
+
+  /** Reports the usage that the key proxy has counted, also beyond the output limit. It does not interrupt the agent's thought. */
+  emitCounted(event: UsageEvent): void {
+    this.#options.report({ kind: "update", event: { ...this.#options.secrets.removeFrom(event), turnId: this.turnId } });
   }
 
   /** Reports new settings or commands of the agent, after its buffered output. */
@@ -112,9 +121,14 @@ export class DrivenTurn implements TurnOutput {
 
   async ready(next?: ModelUsage): Promise<void> {
     this.#isRetrying = false;
+    await this.waitFor(this.#whenAllowed(next));
+  }
+
+  /** Suspends the timeout for silent agents until the gateway has done something. */
+  async waitFor<Result>(work: Promise<Result>): Promise<Result> {
     this.#throttled++;
     try {
-      await this.#whenAllowed(next);
+      return await work;
     } finally {
       this.#throttled--;
       this.#options.onActivity();

@@ -61,13 +61,17 @@ export class SessionHomes {
     if (isolation !== undefined) for (const folder of plan.sharedFolders) await mkdir(folder, { recursive: true }).catch(warn);
     else if (plan.sharedFolders.length > 0) this.#reportSharedFolder(session.agentType);
     const folders = hasMounts ? [cache, ...plan.sharedFolders.filter(existsSync)] : [];
+    const named = Object.values(namedFolders(entry, this.#options.env));
+    const operatorSettings = plan.settings.filter(
+      ({ source }) => !named.some((folder) => isWithin(folder, resolve(source.folder, source.path))),
+    );
     return {
       // These replace the entry's own variables: all tenants would share a cache that it names.
       environment: { ...cacheEnvironment(cache, home), ...plan.environment },
       home: {
         path: home,
         mounts: folders.map((path) => ({ source: path, target: path, isWritable: true })),
-        ...(entry.runtime === "acp" && deletesIn === undefined ? { signIns: plan.signIns } : {}),
+        ...(entry.runtime === "acp" && deletesIn === undefined ? { signIns: plan.signIns, operatorSettings } : {}),
         ...(deletesIn === "shared" && hasMounts ? { mountsGatewayHome: true } : {}),
       },
     };

@@ -79,6 +79,7 @@ export class HostedSession {
       hostOf: (turnId) => this.#hostOf(turnId),
       state: () => ({ settings: this.#settings, commands: this.#commands, queue: [] }),
       whenFunded: (turnId, next) => this.#whenFunded(turnId, next),
+      cover: (turnId, need) => this.#call("cover", [turnId, need]) as Promise<number>,
       // The gateway appends the events about files by itself.
       files: {
         captureAll: async (stop) => void (await this.#call("captureAll", [], stop)),
@@ -249,7 +250,8 @@ export class HostedSession {
   }
 
   #report(input: Input): void {
-    if (input.kind === "update" && input.event.type === "usage.updated") this.#hasUsed = true;
+    // The key proxy has reserved the credits before its requests.
+    if (input.kind === "update" && input.event.type === "usage.updated" && !input.event.meteredByProxy) this.#hasUsed = true;
     if (input.kind === "settings") this.#settings = input.settings;
     else if (input.kind === "commands") this.#commands = input.commands;
     else if (input.kind === "ask") this.#asking.add(input.request.requestId);

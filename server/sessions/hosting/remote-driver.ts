@@ -243,7 +243,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
   }
 
   async #run(method: string, args: readonly unknown[], signal: AbortSignal): Promise<unknown> {
-    const { hosts, prepareWorkspace, conversation, files, hostOf, whenFunded } = this.#options;
+    const { hosts, prepareWorkspace, conversation, files, hostOf, whenFunded, cover } = this.#options;
     switch (method) {
       case "prepareWorkspace": {
         const { workspace, provisions, chosenSettings } = await prepareWorkspace(signal);
@@ -259,6 +259,8 @@ export class RemoteDriver implements SessionDriver, HostListener {
       }
       case "whenFunded":
         return whenFunded(...(args as Parameters<typeof whenFunded>));
+      case "cover":
+        return cover(...(args as Parameters<typeof cover>));
       case "captureAll":
         await files.captureAll(signal, this.#captureReport());
         return this.#versionsCommitted();

@@ -21,8 +21,9 @@ export interface ReadTurn extends OpenTurn {
 }
 
 /** Returns the usage that the agent has reported in an event, without the credits that the gateway has added. */
-export function usageIn({ inputTokens, outputTokens, cachedInputTokens, cacheWriteTokens, models, cost }: TurnUsage): TurnUsage {
-  return { inputTokens, outputTokens, ...omitUndefined({ cachedInputTokens, cacheWriteTokens, models, cost }) };
+export function usageIn(usage: TurnUsage): TurnUsage {
+  const { inputTokens, outputTokens, cachedInputTokens, cacheWriteTokens, models, cost, meteredByProxy } = usage;
+  return { inputTokens, outputTokens, ...omitUndefined({ cachedInputTokens, cacheWriteTokens, models, cost, meteredByProxy }) };
 }
 
 /** Returns the turn that is open after an event, given the one that was open before; null if none is. */

@@ -108,6 +108,11 @@ export interface Agent {
   pricing?: AgentPricing;
   /** Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine. */
   sandbox?: AgentSandbox;
+  /**
+   * Whether the key proxy holds the key of the agent's model and counts its tokens. False if the agent uses a sign-in or runs without a
+   * sandbox: usage is then what it reports. Present only for agents of the kind `acp`.
+   */
+  meteredByProxy?: boolean;
   /** Names of the personal credentials that the agent uses if a member stores them. Absent if there are none. */
   personalCredentials?: string[];
   /** Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing. */
@@ -5854,7 +5859,7 @@ export interface TurnError {
   retryable: boolean;
   /**
    * Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
-   * credits or the budget ran out; all other failed turns are free.
+   * credits or the budget ran out, or if it is `meteredByProxy`; all other failed turns are free.
    */
   usage?: TurnUsage;
 }
@@ -5955,6 +5960,8 @@ export interface TurnUsage {
   models?: ModelUsage[];
   /** Cost of the turn. Absent if the agent reported none. */
   cost?: Cost;
+  /** True if the key proxy has counted the tokens in the provider's responses. Absent if the agent has reported them. */
+  meteredByProxy?: boolean;
   /** Credits that the turn was charged. Absent if it is not charged. */
   credits?: Decimal;
   /** Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`. */
@@ -6097,6 +6104,8 @@ export interface UsageUpdated {
   cost?: Cost;
   /** Current size of the agent's context. Absent if the agent does not report it. */
   context?: ContextSize;
+  /** True if the key proxy has counted the tokens in the provider's responses. Absent if the agent has reported them. */
+  meteredByProxy?: boolean;
   /** Credits reserved for the turn. Absent if the turn is not charged. */
   creditsReserved?: Decimal;
   /** Credits spent so far. Absent if the turn is not charged. */

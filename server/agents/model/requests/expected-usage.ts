@@ -1,11 +1,6 @@
 import type { ModelUsage } from "../../../../generated/gateway/types.ts";
+import { ANSWER_TOKENS, BYTES_PER_TOKEN, IMAGE_TOKENS } from "../../runtime/token-counts.ts";
 import type { ModelRequest } from "../model-request.ts";
-
-const BYTES_PER_TOKEN = 4;
-/** Tokens of an image. */
-const IMAGE_TOKENS = 1_500;
-/** Length of an answer, in tokens, if the catalogue does not limit it. Few answers are longer. */
-const ANSWER_TOKENS = 4_000;
 
 /** Estimates the tokens of a request before it is sent. Pure. */
 export function expectedUsage({ endpoint, instructions, messages, tools, outputTokens }: ModelRequest): ModelUsage {

@@ -712,6 +712,10 @@ class Agent(TypedDict):
     """Price of the agent's turns. Absent if they are free."""
     sandbox: NotRequired[AgentSandbox]
     """Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine."""
+    meteredByProxy: NotRequired[bool]
+    """Whether the key proxy holds the key of the agent's model and counts its tokens. False if the agent uses a sign-in or runs without a
+    sandbox: usage is then what it reports. Present only for agents of the kind `acp`.
+    """
     personalCredentials: NotRequired[list[str]]
     """Names of the personal credentials that the agent uses if a member stores them. Absent if there are none."""
     problem: NotRequired[str]
@@ -2416,6 +2420,8 @@ class TurnUsage(TypedDict):
     """
     cost: NotRequired[Cost]
     """Cost of the turn. Absent if the agent reported none."""
+    meteredByProxy: NotRequired[bool]
+    """True if the key proxy has counted the tokens in the provider's responses. Absent if the agent has reported them."""
     credits: NotRequired[Decimal]
     """Credits that the turn was charged. Absent if it is not charged."""
     unchargedCredits: NotRequired[Decimal]
@@ -2479,7 +2485,7 @@ class TurnError(TypedDict):
     """True if the same turn may succeed when it is run again."""
     usage: NotRequired[TurnUsage]
     """Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
-    credits or the budget ran out; all other failed turns are free.
+    credits or the budget ran out, or if it is `meteredByProxy`; all other failed turns are free.
     """
 
 
@@ -2857,6 +2863,8 @@ class UsageUpdated(TypedDict):
     """Cost so far. Absent if the agent reports none."""
     context: NotRequired[ContextSize]
     """Current size of the agent's context. Absent if the agent does not report it."""
+    meteredByProxy: NotRequired[bool]
+    """True if the key proxy has counted the tokens in the provider's responses. Absent if the agent has reported them."""
     creditsReserved: NotRequired[Decimal]
     """Credits reserved for the turn. Absent if the turn is not charged."""
     creditsSpent: NotRequired[Decimal]

@@ -1,0 +1,84 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, test, vi } from "vitest";
+import type { AgentPricing } from "../../../../generated/gateway/types.ts";
+import { Layout } from "../../../core/storage/layout.ts";
+import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { TestClient } from "../../../test/fixtures/test-client.ts";
+import { startProvider } from "./testing/mock-provider.ts";
+
+const KEY = "made-up-key-of-the-operator";
+const AGENT = fileURLToPath(new URL("testing/shell-agent.ts", import.meta.url));
+/** Uses 1,000 input and 50 output tokens. */
+const ASK = `curl -s "$ANTHROPIC_BASE_URL/v1/messages" -H "x-api-key: $ANTHROPIC_API_KEY" -d '{"model":"m","max_tokens":50}'`;
+/** Each request costs 1 credit. */
+const PRICING = { reserve: "5", outputTokens: "20", cost: { USD: "100" } };
+
+async function start(pricing: AgentPricing, grant: string) {
+  const [provider, folder] = await Promise.all([startProvider(), temporaryFolder()]);
+  const env = { ANTHROPIC_BASE_URL: provider.url, CHECK: ASK };
+  const coder = { runtime: "acp", command: process.execPath, args: [AGENT], passEnv: ["ANTHROPIC_API_KEY"], env, pricing };
+  const AGENTS_FILE = join(folder, "agents.json");
+  await writeFile(AGENTS_FILE, JSON.stringify({ coder }));
+  const variables = { AGENTS_FILE, SANDBOX: "required", ANTHROPIC_API_KEY: KEY, CREDIT_GRANTS: "tenant" };
+  const gateway = await GatewayProcess.start({ dataDir: join(folder, "data"), env: variables });
+  const rest = async (path: string, body?: object) => {
+    const post = body && { method: "POST", body: JSON.stringify(body), headers: { "content-type": "application/json" } };
+    return (await fetch(`${gateway.url.replace(/^ws(.*?)(\/ws)?$/, "http$1")}/api/v1${path}`, post)).json();
+  };
+  await rest("/billing/grants", { amount: grant });
+  const client = await TestClient.connect(gateway.url);
+  const sessionId = await client.createSession("coder", { name: "Named" });
+  await client.join(sessionId);
+  return { provider, gateway, rest, client, sessionId, workspace: new Layout(gateway.dataDir).workspace(sessionId) };
+}
+
+test("the model receives the key and the sandbox never does, and billed tokens equal served tokens across kill -9", async () => {
+  const { provider, gateway, rest, client, sessionId, workspace } = await start(PRICING, "100");
+  const until = (name: string) => `until test -e ${name}; do sleep 0.02; done`;
+  const script = ["cat /proc/*/environ /proc/*/cmdline > seen", ASK, until("away"), ASK, ASK, "touch asked", until("back"), ASK];
+  await client.request({ type: "run_turn", sessionId, text: script.join(";") }, "ack");
+  await client.next("usage.updated");
+  await gateway.kill();
+  await writeFile(join(workspace, "away"), "");
+  await vi.waitFor(() => readFile(join(workspace, "asked")), 20_000);
+  expect(provider.requests).toHaveLength(3);
+  await gateway.restart();
+  const next = await TestClient.connect(gateway.url);
+  await next.join(sessionId);
+  await writeFile(join(workspace, "back"), "");
+  const tokens = { inputTokens: 4000, outputTokens: 200, credits: "4" };
+  const usage = { ...tokens, models: [{ model: "m-1", ...tokens }], cost: { amount: "9" }, meteredByProxy: true };
+  expect(await next.next("turn_complete")).toMatchObject({ usage });
+  expect(next.eventsOf(sessionId).findLast(({ type }) => type === "usage.updated")).toMatchObject({ context: { used: 77 } });
+  expect(provider.requests.map(({ headers }) => headers["x-api-key"])).toEqual([KEY, KEY, KEY, KEY]);
+  const seen = await readFile(join(workspace, "seen"), "utf8");
+  expect([seen.includes("ANTHROPIC_API_KEY=placeholder-"), seen.includes(KEY)]).toEqual([true, false]);
+  expect(await rest("/billing/balance")).toMatchObject({ available: "96", reserved: "0" });
+});
+
+test("a check, a failed turn and a request between turns are charged, and parallel requests end with the credits", async () => {
+  const { provider, rest, client, sessionId, workspace } = await start({ ...PRICING, reserve: "0.5" }, "6");
+  expect(await rest("/agents/coder/check", {})).toMatchObject({ ready: true });
+  expect(await rest("/billing/balance")).toMatchObject({ available: "5", reserved: "0" });
+
+  expect(await client.runTurn(sessionId, `${ASK}; kill $PPID`)).toMatchObject({ code: "AGENT_FAILED", usage: { credits: "1" } });
+
+  const first = await client.runTurn(
+    sessionId,
+    `(until test -e later; do sleep 0.02; done; ${ASK}; ${ASK} > second) >/dev/null 2>&1 & ${ASK}`,
+  );
+  expect(first).toMatchObject({ usage: { credits: "1" } });
+  await writeFile(join(workspace, "later"), "");
+  const { turnId } = await client.next("turn_started", ({ startedBy }) => startedBy === "agent");
+  await vi.waitFor(async () => expect(await readFile(join(workspace, "second"), "utf8")).toContain("Hello"), 20_000);
+  await client.request({ type: "stop_turn", sessionId }, "ack");
+  expect(await client.turnEnd(turnId)).toMatchObject({ usage: { inputTokens: 2000, credits: "2" } });
+
+  const end = await client.runTurn(sessionId, `for i in 1 2 3 4 5 6; do ${ASK} >> answers & done; wait`);
+  expect(end).toMatchObject({ type: "turn_error", code: "INSUFFICIENT_CREDITS", usage: { credits: "2" } });
+  expect(provider.requests).toHaveLength(7);
+  expect(await rest("/billing/balance")).toMatchObject({ available: "-1", reserved: "0" });
+});

@@ -1,0 +1,206 @@
+import { once } from "node:events";
+import { mkdir, writeFile } from "node:fs/promises";
+import { type IncomingMessage, request } from "node:http";
+import { type AddressInfo, createServer } from "node:net";
+import { join } from "node:path";
+import { zstdCompressSync } from "node:zlib";
+import { expect, onTestFinished, test, vi } from "vitest";
+import type { AcpAgent, ModelUsage } from "../../../../generated/gateway/types.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { type AgentEvent, type AgentProvisions, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
+import { KeyProxy } from "./key-proxy.ts";
+import { answerMessage, events, startProvider } from "./testing/mock-provider.ts";
+
+const KEY = "made-up-key-of-the-operator";
+const TENANT_KEY = "made-up-key-of-the-tenant";
+
+/** Opens a proxy on this machine's loopback, and returns what the agent's program receives. */
+async function open(fields: Partial<AcpAgent>, provided: Partial<AgentProvisions> = {}) {
+  const entry: AcpAgent = { runtime: "acp", command: "agent", ...fields };
+  const provisions = { ...NO_PROVISIONS, ...provided };
+  const [used, notices] = [[] as (ModelUsage | null)[], [] as AgentEvent[]];
+  const proxy = new KeyProxy({
+    entry,
+    provisions,
+    gateway: {},
+    meter: { admit: async () => (usage) => void used.push(usage) },
+    report: (event) => void notices.push(event),
+  });
+  const listener = createServer().listen(0, "127.0.0.1");
+  onTestFinished(() => proxy.close().then(() => void listener.close()));
+  await once(listener, "listening");
+  const { port } = listener.address() as AddressInfo;
+  await proxy.open({ pid: 0, kill: async () => undefined, listen: async (_port, accept) => listener.on("connection", accept) && port });
+  const given = {
+    command: entry.command,
+    args: entry.args ?? [],
+    cwd: "/",
+    env: { ...entry.env, ...provisions.environment },
+    shell: false,
+  };
+  const { env, args } = proxy.adapt(given);
+  const post = (path: string, body: unknown = {}, init: RequestInit = {}) =>
+    fetch(`${env["OPENAI_BASE_URL"]}${path}`, {
+      method: "POST",
+      body: JSON.stringify(body),
+      ...init,
+      headers: { authorization: `Bearer ${env["OPENAI_API_KEY"]}`, ...init.headers },
+    });
+  return { proxy, port, env, args, used, notices, post };
+}
+
+const openAi = (url: string) => ({ env: { OPENAI_API_KEY: KEY, OPENAI_BASE_URL: `${url}/v1` } });
+
+test.each([
+  ["ANTHROPIC_API_KEY", "ANTHROPIC_BASE_URL", "/v1/messages?beta=true", "x-api-key", ""],
+  ["ANTHROPIC_AUTH_TOKEN", "ANTHROPIC_BASE_URL", "/v1/messages", "authorization", "Bearer "],
+  ["CODEX_API_KEY", "OPENAI_BASE_URL", "/responses", "authorization", "Bearer "],
+  ["GEMINI_API_KEY", "GOOGLE_GEMINI_BASE_URL", "/v1beta/models/gemini-2.5:streamGenerateContent?alt=sse", "x-goog-api-key", ""],
+  ["GOOGLE_API_KEY", "GOOGLE_VERTEX_BASE_URL", "/v1beta1/publishers/google/models/g:generateContent", "x-goog-api-key", ""],
+])("the provider receives %s, and the program a placeholder", async (key, base, path, header, scheme) => {
+  const provider = await startProvider();
+  const { env, args, used } = await open({ args: [`--key=${KEY}`], env: { [key]: KEY, [base]: `${provider.url}/prefix/`, COPY: KEY } });
+  expect(JSON.stringify([env, args])).not.toContain(KEY);
+  const send = (value: string | undefined) =>
+    fetch(env[base] + path, { method: "POST", body: "{}", headers: { [header]: scheme + value } });
+  expect((await send("guessed")).status).toBe(401);
+  expect(await (await send(env[key])).text()).toContain("Hello");
+  expect(provider.requests).toMatchObject([{ url: `/prefix${path}`, headers: { [header]: scheme + KEY } }]);
+  expect(used).toHaveLength(1);
+});
+
+test("rejects what it cannot count, and lets lists of models and token counts pass for free", async () => {
+  const provider = await startProvider();
+  const { post, port, env, used, notices } = await open(openAi(provider.url));
+  const headers = { authorization: `Bearer ${env["OPENAI_API_KEY"]}` };
+  const paths = [
+    "/batches",
+    "/files",
+    "/responses/../files",
+    "/responses/%2e%2e/files",
+    "//responses",
+    "/responses/",
+    "/responses?fields=id",
+  ];
+  for (const path of paths) {
+    const sent = request({ port, host: "127.0.0.1", method: "POST", path: `/openai${path}`, headers }).end("{}");
+    const [response] = (await once(sent, "response")) as [IncomingMessage];
+    expect([path, response.resume().statusCode]).toEqual([path, 404]);
+  }
+  expect(notices[0]).toMatchObject({ title: "The key proxy rejected POST /batches." });
+  const background = await post("/responses", { background: true });
+  expect([background.status, background.headers.get("x-should-retry")]).toEqual([400, "false"]);
+  expect((await post("/responses", [])).status).toBe(400);
+  const upgrade = request({ port, host: "127.0.0.1", path: "/openai/responses", headers: { connection: "upgrade", upgrade: "websocket" } });
+  expect((await once(upgrade.end(), "response"))[0].statusCode).toBe(426);
+  expect(provider.requests).toEqual([]);
+  expect((await post("/models", {}, { method: "GET", body: null })).status).toBe(200);
+  expect((await post("/responses/input_tokens")).status).toBe(200);
+  expect(used).toEqual([]);
+});
+
+test("follows no redirect, and returns the key neither in a body nor in a header", async () => {
+  const provider = await startProvider(async (response, { url }) => {
+    if (url.endsWith("/responses")) return response.writeHead(307, { location: "/v1/files" }).end();
+    await new Promise((resolve) => response.writeHead(401, { "x-echo": KEY }).write(`Wrong key: ${KEY.slice(0, 9)}`, resolve));
+    return response.end(KEY.slice(9));
+  });
+  const { post, used } = await open(openAi(provider.url));
+  expect((await post("/responses")).status).toBe(400);
+  const response = await post("/embeddings");
+  expect([response.status, response.headers.get("x-echo")]).toEqual([401, "[redacted]"]);
+  expect(await response.text()).toBe(`Wrong key: ${"*".repeat(KEY.length)}`);
+  expect([provider.requests.length, used]).toEqual([2, [null, null]]);
+});
+
+test("asks for the usage of a compressed chat request, and hides it from a program that has not", async () => {
+  const text = { model: "m", choices: [{ delta: { content: "Hello" } }] };
+  const provider = await startProvider((response) => response.end(events(text, { choices: [], usage: { prompt_tokens: 9 } }, "[DONE]")));
+  const { post, used } = await open(openAi(provider.url));
+  const body = zstdCompressSync(JSON.stringify({ stream: true, stream_options: { include_usage: false } }));
+  const response = await post("/chat/completions", null, { body, headers: { "content-encoding": "zstd" } });
+  expect(await response.text()).toBe(`${events(text)}\n${events("[DONE]")}`);
+  expect(JSON.parse(provider.requests[0]?.body ?? "")).toEqual({ stream: true, stream_options: { include_usage: true } });
+  expect(used).toMatchObject([{ model: "m", inputTokens: 9 }]);
+});
+
+test.each([
+  ["continues", { inputTokens: 1000, outputTokens: 50 }],
+  ["breaks", { inputTokens: 1, outputTokens: 2 }],
+])("passes a stream at once, and counts it if its program disconnects and it then %s", async (how, usage) => {
+  const isGone = Promise.withResolvers<void>();
+  const provider = await startProvider(async (response) => {
+    response.write(events({ type: "response.output_text.delta", delta: "12345678" }));
+    await isGone.promise;
+    if (how === "breaks") response.destroy();
+    else response.end(events({ response: { usage: { input_tokens: 1000, output_tokens: 50 } } }));
+  });
+  const { post, used } = await open(openAi(provider.url));
+  const reader = (await post("/responses")).body?.getReader();
+  expect(Buffer.from((await reader?.read())?.value ?? []).toString()).toContain("12345678");
+  await reader?.cancel();
+  isGone.resolve();
+  await vi.waitUntil(() => used.length > 0, 10_000);
+  expect(used).toMatchObject([usage]);
+});
+
+test("a base URL of the tenant receives no key of the operator, and must be public", async () => {
+  const provider = await startProvider(answerMessage);
+  const withOperators = await open({ env: { OPENAI_API_KEY: KEY } }, { environment: { OPENAI_BASE_URL: provider.url } });
+  expect(await (await withOperators.post("/responses")).text()).toContain("is not sent to a base URL of the tenant");
+  const withOwn = await open(
+    { env: { OTHER: provider.url } },
+    { environment: { OPENAI_API_KEY: TENANT_KEY, OPENAI_BASE_URL: provider.url } },
+  );
+  expect(await (await withOwn.post("/responses")).text()).toContain("in a private network");
+  expect(provider.requests).toEqual([]);
+});
+
+test("a command cannot choose where a key goes, and an MCP server has no key", async () => {
+  const provider = await startProvider();
+  const server = { name: "search", command: "search", args: [], env: [{ name: "GEMINI_API_KEY", value: TENANT_KEY }] };
+  const { proxy, env } = await open(openAi(provider.url), { mcpServers: [server] });
+  const own = { OPENAI_API_KEY: KEY, OPENAI_BASE_URL: "http://own.invalid" };
+  const args = ["--base-url", "http://own.invalid"];
+  expect(proxy.adapt({ command: "tool", args, cwd: "/", env: own, shell: false })).toMatchObject({
+    args,
+    env: { ...own, OPENAI_API_KEY: env["OPENAI_API_KEY"] },
+  });
+  expect(JSON.stringify(proxy.adaptServer(server))).toMatch(/"GEMINI_API_KEY","value":"placeholder-.*"GOOGLE_GEMINI_BASE_URL"/);
+});
+
+test("a placeholder is secret for each session, and stands for the next key after a restart", async () => {
+  const provider = await startProvider();
+  const placeholderFile = join(await temporaryFolder(), "placeholder");
+  const first = await open(openAi(provider.url), { placeholderFile });
+  const headers = { authorization: `Bearer ${first.env["OPENAI_API_KEY"]}` };
+  expect((await (await open(openAi(provider.url))).post("/responses", {}, { headers })).status).toBe(401);
+  const second = await open(openAi(provider.url), { placeholderFile, environment: { OPENAI_API_KEY: TENANT_KEY } });
+  await second.post("/responses", {}, { headers });
+  expect(provider.requests).toMatchObject([{ headers: { authorization: `Bearer ${TENANT_KEY}` } }]);
+});
+
+test("stands in for a base URL in the arguments, in a configuration variable and in the operator's file", async () => {
+  const provider = await startProvider();
+  const folder = await temporaryFolder();
+  const path = ".codex/config.toml";
+  await mkdir(join(folder, ".codex"));
+  await writeFile(
+    join(folder, path),
+    `model_provider = "own"\n[model_providers.own]\nbase_url = "${provider.url}/file"\nenv_key = 'OPENAI_API_KEY'`,
+  );
+  const config = JSON.stringify({ model: "m", provider: { openai: { options: { baseURL: `${provider.url}/variable` } } } });
+  const { env, args } = await open(
+    { args: ["-c", `openai_base_url="${provider.url}/argument"`], env: { OPENAI_API_KEY: KEY, OPENCODE_CONFIG_CONTENT: config } },
+    { home: { path: folder, mounts: [], operatorSettings: [{ path, source: { folder, path } }] } },
+  );
+  const [codex, openCode] = [JSON.parse(env["CODEX_CONFIG"] ?? ""), JSON.parse(env["OPENCODE_CONFIG_CONTENT"] ?? "")];
+  expect([codex.model_provider, openCode.model]).toEqual([undefined, "m"]);
+  const headers = { authorization: `Bearer ${env["OPENAI_API_KEY"]}` };
+  for (const url of [args[1]?.split('"')[1], openCode.provider.openai.options.baseURL, codex.model_providers.own.base_url]) {
+    await fetch(`${url}/responses`, { method: "POST", body: "{}", headers });
+  }
+  expect(provider.requests.map(({ url, headers: received }) => [url, received.authorization])).toEqual(
+    ["argument", "variable", "file"].map((name) => [`/${name}/responses`, `Bearer ${KEY}`]),
+  );
+});

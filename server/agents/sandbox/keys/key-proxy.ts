@@ -1,0 +1,107 @@
+import type { ClientRequest } from "node:http";
+import type { McpServer } from "@agentclientprotocol/sdk";
+import { endpointOf } from "../../../core/config/endpoint.ts";
+import { HostNotPermittedError, permittedAddresses, type Resolve } from "../../../core/security/restricted-fetch.ts";
+import { providerConfigsOf } from "../../known-agents.ts";
+import type { Command } from "../../process/process-group.ts";
+import type { AgentEvent, AgentProvisions } from "../../runtime/agent-runtime.ts";
+import { operatorProxyFor } from "../network/operator-proxy.ts";
+import { Outgoing, proxySources, type RequestOptions, requestBy, schemeOf } from "../network/outgoing.ts";
+import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
+import { readConfigs } from "./inherited-config.ts";
+import { KeyPlan, type KeySources, type Upstream } from "./key-plan.ts";
+import { KeyServer } from "./key-server.ts";
+import { placeholderSecret } from "./placeholder-secret.ts";
+import { KeyProxyError } from "./proxy-error.ts";
+import { Redirection } from "./redirection.ts";
+import type { RequestMeter } from "./request-meter.ts";
+
+/** Maximum number of rejected paths that a session shows. */
+const MAX_NOTICES = 10;
+
+export interface KeyProxyOptions extends KeySources {
+  readonly provisions: AgentProvisions;
+  /** Without it, requests that use tokens are rejected. */
+  readonly meter?: RequestMeter | undefined;
+  readonly report: (event: AgentEvent) => void;
+  readonly resolve?: Resolve;
+}
+
+const NO_ACCOUNT: RequestMeter = {
+  admit: () => Promise.reject(new KeyProxyError(400, "Requests to a model are possible only in a session.")),
+};
+
+/** Keeps the keys of models outside of a sandbox. Programs receive placeholders, and base URLs on their loopback that lead here. */
+export class KeyProxy implements SandboxPart {
+  readonly #options: KeyProxyOptions;
+  readonly #outgoing: Outgoing;
+  readonly #rejected = new Set<string>();
+  #plan: KeyPlan | undefined;
+  #server: KeyServer | undefined;
+  #redirection: Redirection | undefined;
+
+  constructor(options: KeyProxyOptions) {
+    this.#options = options;
+    this.#outgoing = new Outgoing(options.entry, options.gateway);
+  }
+
+  async open(sandbox: OpenSandbox): Promise<void> {
+    const { entry, provisions, meter = NO_ACCOUNT } = this.#options;
+    const secret = await placeholderSecret(provisions.placeholderFile);
+    const configs = await readConfigs(entry?.runtime === "acp" ? providerConfigsOf(entry) : [], provisions.home);
+    this.#plan ??= new KeyPlan(this.#options, secret);
+    const server = new KeyServer({
+      plan: this.#plan,
+      meter,
+      open: (...request) => this.#request(...request),
+      onRejected: (request) => this.#showRejected(request),
+    });
+    this.#server = server;
+    const port = await sandbox.listen(0, (connection) => server.accept(connection));
+    this.#redirection = new Redirection(this.#plan, entry, configs, `http://127.0.0.1:${port}`);
+  }
+
+  adapt(command: Command): Command {
+    return { ...command, ...this.#opened().apply(command) };
+  }
+
+  adaptServer(server: McpServer): McpServer {
+    if (!("command" in server)) return server;
+    const given = Object.fromEntries(server.env.map(({ name, value }) => [name, value]));
+    const { args, env } = this.#opened().apply({ args: server.args, env: given });
+    return { ...server, args: [...args], env: Object.entries(env).map(([name, value]) => ({ name, value })) };
+  }
+
+  async close(): Promise<void> {
+    this.#server?.close();
+    this.#outgoing.close();
+  }
+
+  #opened(): Redirection {
+    if (this.#redirection === undefined) throw new Error("The key proxy is not open.");
+    return this.#redirection;
+  }
+
+  async #request({ isTrusted }: Upstream, url: URL, options: RequestOptions): Promise<ClientRequest> {
+    if (isTrusted) return this.#outgoing.request(url, options);
+    const { entry, gateway, resolve } = this.#options;
+    const endpoint = endpointOf(url);
+    if (endpoint === null) throw new KeyProxyError(400, "The agent's base URL has no valid host.");
+    const found = await permittedAddresses(
+      [],
+      resolve,
+    )(url).catch((error: unknown) => {
+      throw error instanceof HostNotPermittedError ? new KeyProxyError(400, `The tenant's base URL is rejected: ${error.message}`) : error;
+    });
+    const proxy = operatorProxyFor(proxySources(entry, gateway), schemeOf(url), endpoint);
+    return requestBy({ endpoint, proxy, addresses: found.map(({ address }) => address) }, url, options);
+  }
+
+  #showRejected(request: string): void {
+    if (this.#rejected.has(request) || this.#rejected.size >= MAX_NOTICES) return;
+    this.#rejected.add(request);
+    const description =
+      "It permits only requests whose tokens it can count. For other APIs of a provider, store a key under another name, which programs can read.";
+    this.#options.report({ type: "agent.notice", severity: "warning", title: `The key proxy rejected ${request}.`, description });
+  }
+}

@@ -1,0 +1,169 @@
+import type { ModelUsage } from "../../../../generated/gateway/types.ts";
+import { isRecord } from "../../../core/util/is-record.ts";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
+import {
+  ANSWER_TOKENS,
+  BYTES_PER_TOKEN,
+  count,
+  IMAGE_TOKENS,
+  MAX_MODEL_LENGTH,
+  sum,
+  type TokenCounts,
+} from "../../runtime/token-counts.ts";
+import { KeyProxyError } from "./proxy-error.ts";
+
+/** Length from which base64 text counts as an image. */
+const MIN_MEDIA_LENGTH = 10_000;
+const MEDIA = /^(?:data:[^,]{0,100},)?[A-Za-z0-9+/]{1000}/;
+/** Parameters of a query. Others can remove the usage from a response, like Google's `fields`. */
+const PARAMETERS =
+  /^(?:beta=.*|alt=(?:sse|json)|api-version=.*|client_version=.*|key=.*|limit=.*|(?:after|before)_id=.*|page(?:Size|Token)=.*)$/;
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+/** An endpoint of a provider that uses tokens. */
+export interface ModelApi {
+  /** Matches the path after the version. Its group, if any, is the model. */
+  readonly path: RegExp;
+  /** Reads the fields of all usage reports of a response, later ones over earlier ones. */
+  readonly tokens: (usage: Fields) => TokenCounts;
+  /** Whether an event of a stream has the final usage. */
+  readonly isFinal: (event: Fields) => boolean;
+  /** Whether a stream reports usage only if `stream_options` asks for it. */
+  readonly needsStreamOptions?: boolean;
+  readonly hasNoOutput?: boolean;
+}
+
+const hasUsage = (event: Fields) => isRecord(event["usage"]);
+const GOOGLE_MODEL = String.raw`(?:/publishers/google)?/models/([\w-][\w.-]*)`;
+
+const MODEL_APIS: readonly ModelApi[] = [
+  { path: /^\/messages$/, tokens: anthropicTokens, isFinal: (event) => event["type"] === "message_delta" && hasUsage(event) },
+  { path: /^\/(?:chat\/)?completions$/, tokens: openAiTokens, isFinal: hasUsage, needsStreamOptions: true },
+  { path: /^\/responses(?:\/compact)?$/, tokens: openAiTokens, isFinal: (event) => hasUsage(fieldsOf(event["response"])) },
+  { path: /^\/embeddings$/, tokens: openAiTokens, isFinal: hasUsage, hasNoOutput: true },
+  {
+    path: new RegExp(`^${GOOGLE_MODEL}:(?:generateContent|streamGenerateContent)$`),
+    tokens: geminiTokens,
+    isFinal: ({ candidates }) => Array.isArray(candidates) && candidates.some((candidate) => fieldsOf(candidate)["finishReason"]),
+  },
+  {
+    path: new RegExp(`^${GOOGLE_MODEL}:(?:embedContent|batchEmbedContents)$`),
+    tokens: geminiTokens,
+    isFinal: () => true,
+    hasNoOutput: true,
+  },
+];
+
+/** Requests that use no tokens: lists of models, and token counts. */
+const FREE = new RegExp(
+  String.raw`^(?:GET /models(?:/[\w-][\w.:-]*)?|POST (?:/messages/count_tokens|/responses/input_tokens|${GOOGLE_MODEL}:countTokens))$`,
+);
+
+/** The endpoint that a request calls. */
+export interface ModelCall {
+  /** Null if the request uses no tokens. */
+  readonly api: ModelApi | null;
+  /** Model that the path names. */
+  readonly model?: string | undefined;
+}
+
+/**
+ * Identifies a request. Paths are compared as they were sent, so none with an escape or a dot segment matches. Pure.
+ *
+ * @param path follows the base URL
+ * @returns null if the proxy does not permit it
+ */
+export function modelCallOf(method: string, path: string, query: URLSearchParams): ModelCall | null {
+  if (![...query].every(([name, value]) => PARAMETERS.test(`${name}=${value}`) && !name.includes("="))) return null;
+  const rest = path.replace(/^\/v1(?:alpha|beta1?)?(?=\/)/, "");
+  if (FREE.test(`${method} ${rest}`)) return { api: null };
+  const api = method === "POST" ? MODEL_APIS.find((candidate) => candidate.path.test(rest)) : undefined;
+  return api === undefined ? null : { api, model: api.path.exec(rest)?.[1] };
+}
+
+/** A request as the provider receives it. */
+export interface PreparedRequest {
+  readonly body: Buffer;
+  /** Estimated input, and the longest answer. */
+  readonly expected: ModelUsage;
+  /** Whether only the proxy has asked for usage. */
+  readonly hidesUsage: boolean;
+}
+
+/**
+ * Makes sure that the response to a request will contain its usage. Pure.
+ *
+ * @throws KeyProxyError if it cannot
+ */
+export function prepareRequest(api: ModelApi, modelInPath: string | undefined, body: Buffer): PreparedRequest {
+  const request = parsedJson(body.toString());
+  if (!isRecord(request)) throw new KeyProxyError(400, "The body must be a JSON object.");
+  if (request["background"]) throw new KeyProxyError(400, "The key proxy cannot count a request in the background. Omit `background`.");
+  const named = modelInPath ?? request["model"];
+  const model = typeof named === "string" && named !== "" ? named.slice(0, MAX_MODEL_LENGTH) : "unknown";
+  const expected = { model, inputTokens: inputTokensOf(request, body.length), outputTokens: api.hasNoOutput ? 0 : longestAnswer(request) };
+  const options = fieldsOf(request["stream_options"]);
+  if (!api.needsStreamOptions || !request["stream"] || options["include_usage"] === true) return { body, expected, hidesUsage: false };
+  const asking = { ...request, stream_options: { ...options, include_usage: true } };
+  return { body: Buffer.from(JSON.stringify(asking)), expected, hidesUsage: true };
+}
+
+function inputTokensOf(request: Fields, bytes: number): number {
+  let [mediaBytes, images] = [0, 0];
+  const open: unknown[] = bytes < MIN_MEDIA_LENGTH ? [] : [request];
+  for (let value = open.pop(); value !== undefined; value = open.pop()) {
+    if (typeof value !== "object" || value === null) continue;
+    for (const [name, item] of Object.entries(value)) {
+      if (typeof item !== "string") open.push(item);
+      else if (item.length >= MIN_MEDIA_LENGTH && /(?:data|url)$/.test(name) && MEDIA.test(item)) {
+        mediaBytes += item.length;
+        images++;
+      }
+    }
+  }
+  return Math.ceil((bytes - mediaBytes) / BYTES_PER_TOKEN) + images * IMAGE_TOKENS;
+}
+
+function longestAnswer(request: Fields): number {
+  const { maxOutputTokens, candidateCount } = fieldsOf(request["generationConfig"]);
+  const limit = request["max_completion_tokens"] ?? request["max_tokens"] ?? request["max_output_tokens"] ?? maxOutputTokens;
+  return Math.min((count(limit) || ANSWER_TOKENS) * (count(request["n"] ?? candidateCount) || 1), Number.MAX_SAFE_INTEGER);
+}
+
+/** Anthropic counts cached tokens apart from the input, and a compaction only in `iterations`. */
+function anthropicTokens(usage: Fields): TokenCounts {
+  const { iterations } = usage;
+  const steps = [usage, ...(Array.isArray(iterations) ? iterations.map(fieldsOf).filter(({ type }) => type === "compaction") : [])];
+  const total = (name: string) => sumOf(...steps.map((step) => step[name]));
+  const [read, written] = [total("cache_read_input_tokens"), total("cache_creation_input_tokens")];
+  return tokenCounts(sumOf(total("input_tokens"), read, written), total("output_tokens"), read, written);
+}
+
+function openAiTokens(usage: Fields): TokenCounts {
+  const details = fieldsOf(usage["input_tokens_details"] ?? usage["prompt_tokens_details"]);
+  const input = sumOf(usage["input_tokens"] ?? usage["prompt_tokens"]);
+  // Some compatible servers include reasoning only in the total.
+  const output = Math.max(sumOf(usage["output_tokens"] ?? usage["completion_tokens"]), sumOf(usage["total_tokens"]) - input);
+  return tokenCounts(input, output, sumOf(details["cached_tokens"]), sumOf(details["cache_write_tokens"]));
+}
+
+function geminiTokens(usage: Fields): TokenCounts {
+  const input = sumOf(usage["promptTokenCount"], usage["toolUsePromptTokenCount"]);
+  return tokenCounts(input, sumOf(usage["candidatesTokenCount"], usage["thoughtsTokenCount"]), sumOf(usage["cachedContentTokenCount"]), 0);
+}
+
+function tokenCounts(inputTokens: number, outputTokens: number, read: number, written: number): TokenCounts {
+  const cachedInputTokens = Math.min(read, inputTokens);
+  const cacheWriteTokens = Math.min(written, inputTokens - cachedInputTokens);
+  return { inputTokens, outputTokens, cachedInputTokens, ...(cacheWriteTokens === 0 ? {} : { cacheWriteTokens }) };
+}
+
+function sumOf(...values: unknown[]): number {
+  return values.reduce<number>((total, value) => sum(total, count(value) ?? 0), 0);
+}
+
+/** Returns no fields for anything but an object. */
+export function fieldsOf(value: unknown): Fields {
+  return isRecord(value) ? value : {};
+}

@@ -1,0 +1,86 @@
+import type { ModelUsage } from "../../../../generated/gateway/types.ts";
+import { isRecord } from "../../../core/util/is-record.ts";
+import { parsedJson } from "../../../core/util/parsed-json.ts";
+import { BYTES_PER_TOKEN, MAX_MODEL_LENGTH } from "../../runtime/token-counts.ts";
+import { type Fields, fieldsOf, type ModelApi } from "./model-apis.ts";
+
+/** Fields of an answer that hold generated text. */
+const GENERATED = new Set(["text", "content", "delta", "thinking", "partial_json", "arguments", "reasoning", "reasoning_content"]);
+const MAX_DEPTH = 10;
+const STREAM_LINE = /^(?:data:|event:|id:|retry:|:)/;
+
+/** Counts the tokens of a successful response, streamed or not. Estimates what the provider has not reported. */
+export class ResponseCounter {
+  readonly #api: ModelApi;
+  readonly #expected: ModelUsage;
+  /** Text outside of server-sent events. */
+  #document = "";
+  /** Data of the current event, as long as it is not complete JSON. */
+  #data = "";
+  #usage: Fields | null = null;
+  #model: string | undefined;
+  #isFinal = false;
+  #generatedTokens = 0;
+
+  constructor(api: ModelApi, expected: ModelUsage) {
+    this.#api = api;
+    this.#expected = expected;
+  }
+
+  /** Reads whole lines of the body. */
+  read(lines: string): void {
+    for (const line of lines.replace(/\r?\n$/, "").split(/\r?\n/)) {
+      if (line === "") this.#data = "";
+      else if (!STREAM_LINE.test(line)) this.#document += line;
+      else if (line.startsWith("data:")) {
+        this.#data += line.slice("data:".length);
+        const event = parsedJson(this.#data);
+        if (event !== undefined) this.#data = "";
+        if (isRecord(event)) this.#add(event);
+      }
+    }
+  }
+
+  /** Returns the usage of what was read. Call it once. */
+  end(): ModelUsage {
+    const document = parsedJson(this.#document);
+    if (document === undefined) this.#generatedTokens += Math.ceil(this.#document.length / BYTES_PER_TOKEN);
+    // Without `alt=sse`, Gemini streams an array.
+    for (const part of [document].flat()) if (isRecord(part)) this.#add(part);
+    const reported = this.#usage === null ? null : this.#api.tokens(this.#usage);
+    const model = this.#model ?? this.#expected.model;
+    if (reported !== null && (this.#isFinal || document !== undefined)) return { model, ...reported };
+    return {
+      model,
+      ...reported,
+      inputTokens: reported?.inputTokens || this.#expected.inputTokens,
+      outputTokens: this.#api.hasNoOutput ? 0 : Math.max(reported?.outputTokens ?? 0, this.#generatedTokens),
+    };
+  }
+
+  #add(event: Fields): void {
+    const answer = { ...event, ...fieldsOf(event["message"] ?? event["response"]) };
+    const usage = answer["usage"] ?? answer["usageMetadata"];
+    if (isRecord(usage))
+      this.#usage = { ...this.#usage, ...Object.fromEntries(Object.entries(usage).filter(([, value]) => value !== null)) };
+    const model = answer["model"] ?? answer["modelVersion"];
+    if (typeof model === "string" && model !== "") this.#model = model.slice(0, MAX_MODEL_LENGTH);
+    this.#isFinal ||= this.#api.isFinal(event);
+    // The Responses API repeats each text when it is done.
+    if (!String(event["type"]).endsWith(".done")) this.#generatedTokens += Math.ceil(generatedBytes(event) / BYTES_PER_TOKEN);
+  }
+}
+
+function generatedBytes(value: unknown, isGenerated = false, depth = 0): number {
+  if (typeof value === "string") return isGenerated ? Buffer.byteLength(value) : 0;
+  if (typeof value !== "object" || value === null || depth > MAX_DEPTH) return 0;
+  const bytesOf = (name: string, item: unknown) =>
+    // Gemini sends the arguments of a call as an object, and the Responses API repeats the request in `response`.
+    name === "args" ? JSON.stringify(item).length : name === "response" ? 0 : generatedBytes(item, GENERATED.has(name), depth + 1);
+  return Object.entries(value).reduce((bytes, [name, item]) => bytes + bytesOf(name, item), 0);
+}
+
+/** Removes the event that `stream_options.include_usage` adds to a chat completion, because its empty `choices` break some programs. */
+export function withoutUsageEvent(lines: string): string {
+  return lines.replace(/^data:(.*"choices": ?\[\].*)\r?\n/gm, (line, data: string) => (fieldsOf(parsedJson(data))["usage"] ? "" : line));
+}
