@@ -1,6 +1,7 @@
 import type { Stats } from "node:fs";
-import { lstat, opendir, statfs } from "node:fs/promises";
+import { lstat, opendir, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
+import { OpenFolder } from "../../../core/util/open-folder.ts";
 import { statFields } from "../../process/process-table.ts";
 import { ALLOWANCE, type ProcessCounters, reaches, type Sample, type Space, TICK_ACTIVITY } from "./disk-account.ts";
 import { numberAfter, readProc, unlinkedFiles } from "./proc-files.ts";
@@ -61,13 +62,16 @@ export async function hasGrown(folders: readonly string[], since: number): Promi
   const created = { bytes: 0, inodes: 0 };
   const pending = [...folders];
   let entries = 0;
-  for (const folder of pending) {
+  for (const path of pending) {
+    let folder: OpenFolder | undefined;
     try {
-      const hasChanged = (await lstat(folder)).ctimeMs >= since - CLOCK_LAG_MS;
-      for await (const entry of await opendir(folder, { bufferSize: 512 })) {
-        const path = join(folder, entry.name);
-        if (entry.isDirectory()) pending.push(path);
-        const stats = hasChanged ? await lstat(path).catch(() => null) : null;
+      folder = await OpenFolder.openUnlessLink(path);
+      // A link has taken the place of a folder above it.
+      if (folder.path !== path && !folders.includes(path)) continue;
+      const hasChanged = (await stat(folder.location)).ctimeMs >= since - CLOCK_LAG_MS;
+      for await (const entry of await opendir(folder.location, { bufferSize: 512 })) {
+        if (entry.isDirectory()) pending.push(join(folder.path, entry.name));
+        const stats = hasChanged ? await lstat(folder.entry(entry.name)).catch(() => null) : null;
         if (stats !== null && isCreatedSince(stats, since)) {
           created.bytes += stats.blocks * 512;
           created.inodes++;
@@ -77,6 +81,8 @@ export async function hasGrown(folders: readonly string[], since: number): Promi
       }
     } catch {
       // The folder was deleted meanwhile, or cannot be read.
+    } finally {
+      folder?.close();
     }
   }
   return false;
