@@ -278,7 +278,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     home: {
       variable: "GEMINI_CLI_HOME",
       variableFolder: "",
-      keyVariables: ["GEMINI_API_KEY", "GOOGLE_API_KEY"],
+      keyVariables: ["GEMINI_API_KEY", "GOOGLE_API_KEY", "GOOGLE_GENERATIVE_AI_API_KEY"],
       signIn: [".gemini/oauth_creds.json", ".gemini/google_accounts.json", ".gemini/gemini-credentials.json"],
       signInFields: { ".gemini/settings.json": ["security.auth"] },
       keyFiles: [".gemini/.env"],

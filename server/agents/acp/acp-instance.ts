@@ -161,7 +161,12 @@ export class AcpInstance implements AgentInstance, RequestContext {
     });
     const { readable, writable } = this.#stream.stream;
     this.#connection = connectTo({ readable: readable.pipeThrough(requireTurn(() => this.#needTurn())), writable }, this);
-    this.#authentication = new Authentication({ agent: this.#connection.agent, entry, setup: this.#setup });
+    this.#authentication = new Authentication({
+      agent: this.#connection.agent,
+      entry,
+      setup: this.#setup,
+      isPersonal: context.provisions.isPersonal,
+    });
     const [connection, authentication] = [this.#connection, this.#authentication];
     this.#prompts = new AgentPrompts({
       connection,

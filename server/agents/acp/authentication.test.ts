@@ -50,6 +50,7 @@ test("the remedy names a variable that is not set", () => {
   const entry: AcpAgent = { runtime: "acp", command: "agent", passEnv: ["HTTPS_PROXY", "SOME_API_KEY"] };
   const problem = { isSignedOut: false, canSignIn: true, offered: [] };
   expect(keyRemedy(entry, problem, {})).toContain("Set the gateway's variable SOME_API_KEY, or");
+  expect(keyRemedy(entry, { ...problem, isPersonal: true }, { SOME_API_KEY: "x" })).toContain("Replace yours");
   expect(keyRemedy(entry, problem, { SOME_API_KEY: "x" })).toContain("Check the gateway's variable SOME_API_KEY, or");
 });
 

@@ -18,6 +18,8 @@ export class KeyError extends AgentError {}
 export interface AuthenticationOptions {
   readonly agent: ClientContext;
   readonly entry: AcpAgent;
+  /** See `KeyProblem`. */
+  readonly isPersonal?: boolean | undefined;
   readonly setup: Pick<AgentSetup, "known" | "accountChanged">;
 }
 
@@ -43,7 +45,7 @@ export class Authentication {
     this.#offered = methodIds;
   }
 
-  /** Rejects if the agent starts a sign-in that needs a person. Kill the agent then, because only operators may see its link. */
+  /** Rejects if the agent starts a sign-in that needs a person. Kill the agent then, because everyone in the session would see its link. */
   get blocked(): Promise<never> {
     return this.#blocked.promise;
   }
@@ -106,9 +108,14 @@ export class Authentication {
    * @param reason the agent's own explanation
    */
   keyError(reason?: string): KeyError {
-    const { entry, setup } = this.#options;
+    const { entry, setup, isPersonal } = this.#options;
     const offered = this.#methodId === undefined && !this.#hasOpened ? this.#offered : [];
-    const remedy = keyRemedy(entry, { isSignedOut: this.#isSignedOut, canSignIn: setup.known?.signIn?.methods.length !== 0, offered });
+    const remedy = keyRemedy(entry, {
+      isSignedOut: this.#isSignedOut,
+      canSignIn: setup.known?.signIn?.methods.length !== 0,
+      isPersonal,
+      offered,
+    });
     const message = safeMessage(reason === undefined ? remedy : `${remedy} The agent reports: ${reason}`);
     return new KeyError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
   }

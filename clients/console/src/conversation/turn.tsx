@@ -236,12 +236,12 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
     return (
       <div class="failure" role="note">
         <Icon name="alert" size={18} />
-        <p>{end.code === "GATEWAY_RESTARTED" ? text.gatewayRestarted : visibleText(end.message)}</p>
-        {end.code === "AGENT_UNAVAILABLE" && onRepeat !== undefined && NEEDS_KEY.test(end.message) && (
-          <Link class="button" to={{ page: "myKeys" }}>
-            {text.useOwnKey}
-          </Link>
-        )}
+        <p>
+          {end.code === "GATEWAY_RESTARTED" ? text.gatewayRestarted : visibleText(end.message)}{" "}
+          {end.code === "AGENT_UNAVAILABLE" && onRepeat !== undefined && NEEDS_KEY.test(end.message) && (
+            <Link to={{ page: "myKeys" }}>{text.useOwnKey}</Link>
+          )}
+        </p>
         {onRepeat !== undefined && start !== undefined && start.startedBy === undefined && (
           <button type="button" class="button" onClick={() => onRepeat(start)}>
             {text.runAgain}
