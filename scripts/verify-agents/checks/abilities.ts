@@ -90,7 +90,13 @@ async function deleteWithCopies({ id }: ScriptedSession, rig: Rig): Promise<void
 }
 
 /** Returns the JSON Lines files and the tables of OpenCode's database that contain a text. */
-async function transcriptsWith(text: string, { home }: Rig): Promise<string[]> {
+async function transcriptsWith(text: string, { gateway }: Rig): Promise<string[]> {
+  // The gateway's home, and the private ones.
+  const folders = [join(gateway.dataDir, "../home"), join(gateway.dataDir, "sessions")];
+  return (await Promise.all(folders.map((folder) => transcriptsIn(folder, text)))).flat();
+}
+
+async function transcriptsIn(home: string, text: string): Promise<string[]> {
   const found: string[] = [];
   for (const path of await readdir(home, { recursive: true })) {
     if (path.endsWith(".jsonl") && (await readFile(join(home, path), "utf8")).includes(text)) found.push(path);
