@@ -7,6 +7,7 @@ import { knownAgentNamed, knownAgentOf } from "../known-agents.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import { probeServers } from "../mcp/probe-servers.ts";
 import { serversOf } from "../mcp/session-servers.ts";
+import { modelKeyNames } from "../personal-credential-names.ts";
 import { NoSandbox } from "../process/no-sandbox.ts";
 import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
 import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime } from "../runtime/agent-runtime.ts";
@@ -110,7 +111,7 @@ export class AcpRuntime implements AgentRuntime {
     mcpFailures: readonly McpFailure[],
     use = (instance: AcpInstance) => instance.open(),
   ): Promise<AcpInstance> {
-    const { credentials = [] } = this.#entry;
+    const credentials = [...(this.#entry.credentials ?? []), ...modelKeyNames(this.#entry)];
     const given = context.provisions.environment;
     const withoutCredentials = Object.fromEntries(Object.entries(given).filter(([name]) => !credentials.includes(name)));
     const root = await realpath(context.workspace);
