@@ -19,7 +19,7 @@ export class LaunchedRunner {
   readonly launcher: ProcessGroup;
   readonly #plan: LaunchPlan;
   readonly #stderr = new OutputTail(STDERR_BYTES);
-  /** Process whose end ends all others. The start time tells it from a later process with the same ID. */
+  /** Process whose end ends all others. The start time distinguishes it from a later process with the same ID. */
   #root: { readonly id: number; readonly startTime: string | undefined } | undefined;
   #unwatch: (() => void) | undefined;
 
@@ -38,7 +38,7 @@ export class LaunchedRunner {
     return new LaunchedRunner(await ProcessGroup.start(command, inputs), plan);
   }
 
-  /** What the launcher and the runner have written to their standard error. */
+  /** Standard error of the launcher and the runner. */
   get output(): string {
     return this.#stderr.read().text.trim();
   }
