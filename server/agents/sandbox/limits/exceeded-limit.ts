@@ -8,7 +8,7 @@ const RESOURCES = { processes: "processes", memory: "memory", diskReserve: "disk
 
 export type ExceededLimit = Extract<AgentEvent, { type: "sandbox.limit_exceeded" }>;
 
-/** What was killed because of a limit. */
+/** Consequence of an exceeded limit. */
 export type LimitOutcome = { readonly killed: "nothing" | "sandbox" } | { readonly killed: "program"; readonly program: string };
 
 /**
