@@ -62,3 +62,8 @@ test("each note about sandboxes appears once, with the agents that it concerns",
     "  Set SANDBOX_HOSTS.",
   ]);
 });
+
+test("the list names the agents that the key proxy meters, and those that it does not", () => {
+  const list = agentList([agent, { ...agent, agentType: "a", meteredByProxy: true }, { ...agent, agentType: "b", meteredByProxy: false }]);
+  expect(list.split("\n\n")[1]).toBe("a: Metered by the key proxy.\nb: Not metered by the key proxy. Usage is what the agent reports.");
+});

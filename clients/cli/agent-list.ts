@@ -25,10 +25,19 @@ export function agentList(agents: readonly Agent[], width?: number): string {
     problem === undefined ? [] : [`${agentType}: ${oneLine(problem, PROBLEM_LENGTH)}`],
   );
   const table = columns([["AGENT", "MODEL", "CREDITS", "DESCRIPTION"], ...rows], width);
-  return [[table], problems, sandboxLines(agents)]
+  return [[table], problems, sandboxLines(agents), meteringLines(agents)]
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join("\n"))
     .join("\n\n");
+}
+
+/** Names the agents whose tokens the key proxy counts, and those that report their own. */
+function meteringLines(agents: readonly Agent[]): string[] {
+  const line = (isMetered: boolean, text: string) => {
+    const types = agents.filter(({ meteredByProxy }) => meteredByProxy === isMetered).map(({ agentType }) => agentType);
+    return types.length === 0 ? [] : [`${types.join(", ")}: ${text}`];
+  };
+  return [...line(true, "Metered by the key proxy."), ...line(false, "Not metered by the key proxy. Usage is what the agent reports.")];
 }
 
 /** Names the agents that have a sandbox, and gives each note about sandboxes once, with the agents that it concerns. */

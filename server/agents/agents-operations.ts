@@ -3,6 +3,7 @@ import type { Agent, AgentCheck, AgentSandbox, AgentSettings } from "../../gener
 import type { Membership } from "../core/request/membership.ts";
 import { listed, pageByKey } from "../core/request/paging.ts";
 import type { AgentCatalogue } from "./catalogue.ts";
+import { hasProxiedKey, type PersonalKeys } from "./sandbox/keys/key-plan.ts";
 
 /** The caller of an operation. */
 interface AgentsCall {
@@ -17,6 +18,8 @@ export interface AgentsOperationsOptions {
   readonly settings: (agentType: string, caller: Membership) => Promise<AgentSettings>;
   /** Returns the state of the sandboxes, by agent type. */
   readonly sandboxes: () => Promise<ReadonlyMap<string, AgentSandbox>>;
+  /** Returns null if the member has no key or sign-in for an agent. */
+  readonly personalKeys: (caller: Membership, agentType: string) => Promise<PersonalKeys | null>;
   /** Whether the tenant has stored a credential, or the member has something that replaces it for an agent. */
   readonly hasCredential: (caller: Membership, agentType: string, name: string) => Promise<boolean>;
 }
@@ -36,7 +39,7 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
       return sandbox === undefined ? agent : { ...agent, sandbox };
     });
     const page = pageByKey(request, agents, ({ agentType }) => agentType);
-    return listed(page, (agent) => this.#withProblem(agent, membership));
+    return listed(page, async (agent) => this.#withProblem(await this.#withMetering(agent, membership), membership));
   }
 
   async settings({ agentType }: rest.AgentsSettingsInput, { membership }: AgentsCall) {
@@ -45,6 +48,14 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
 
   async check({ agentType }: rest.AgentsCheckInput, { membership }: AgentsCall) {
     return { status: 200, body: await this.#options.check(agentType, membership) } as const;
+  }
+
+  async #withMetering(agent: Agent, caller: Membership): Promise<Agent> {
+    const { catalogue, personalKeys } = this.#options;
+    const entry = catalogue.entries.get(agent.agentType);
+    if (entry?.runtime !== "acp") return agent;
+    const isSandboxed = agent.sandbox?.state === "active";
+    return { ...agent, meteredByProxy: isSandboxed && hasProxiedKey(entry, process.env, await personalKeys(caller, agent.agentType)) };
   }
 
   async #withProblem(agent: Agent, caller: Membership): Promise<Agent> {

@@ -64,7 +64,14 @@ export function sessionsModule(
 ) {
   const { catalogue, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
   const { layout } = storage;
-  const checks = new AgentChecks({ catalogue, provisions, ledger: credits, layout, now, warn: (message, detail) => log.warn({ detail }, message) });
+  const checks = new AgentChecks({
+    catalogue,
+    provisions,
+    ledger: credits,
+    layout,
+    now,
+    warn: (message, detail) => log.warn({ detail }, message),
+  });
   const inheritsHome = config.devMode || parts.sandboxPolicy.isEarlierInstallation;
   const homes = new SessionHomes({ layout, catalogue, developerTenant, inheritsHome, env: process.env, now, log });
   const copies = new CopyRemover({ storage, checks, homes, gateways, now, log });
@@ -139,6 +146,7 @@ export function sessionsModule(
         check: (agentType, caller) => offered.check(agentType, caller),
         settings: (agentType, caller) => offered.read(agentType, caller),
         sandboxes: clusterStates(gateways, parts.sandboxPolicy),
+        personalKeys: summaryFor,
         hasCredential: async (caller, agentType, name) =>
           (await summaryFor(caller, agentType))?.replaced.includes(name) ||
           // Without the configuration store, nothing is known to be missing.

@@ -49,6 +49,7 @@ export class PersonalSecretsLookup implements PersonalLookup {
     const { credentials, signIn, withheld } = own;
     return {
       replaced: [...credentials.map(({ name }) => name), ...withheld],
+      withheld,
       revision: [...credentials.map(({ id }) => id), signIn?.folder].join(),
     };
   }

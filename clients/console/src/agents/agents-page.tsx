@@ -137,9 +137,16 @@ function AgentRow({ agent, maySignIn, signedInAt, onSignInChange }: AgentRowProp
   );
 }
 
-function factsOf({ kind, models: [first] = [], pricing, sandbox }: Agent): string[] {
+function factsOf({ kind, models: [first] = [], pricing, sandbox, meteredByProxy }: Agent): string[] {
+  const metering = meteredByProxy === undefined ? [] : [meteredByProxy ? text.metered : text.notMetered];
   const isolation = sandbox?.state === "active" ? [text.inSandbox] : [];
-  return [text.kinds[kind] ?? kind, ...(first === undefined ? [] : [first.title]), priceOf(pricing, first?.pricing), ...isolation];
+  return [
+    text.kinds[kind] ?? kind,
+    ...(first === undefined ? [] : [first.title]),
+    priceOf(pricing, first?.pricing),
+    ...isolation,
+    ...metering,
+  ];
 }
 
 /** @param tokens price of one of the agent's models */

@@ -28,6 +28,8 @@ export const agentsText = {
   signedIn: "Signed in.",
   cancelled: "The sign-in was cancelled.",
   inSandbox: "in a sandbox",
+  metered: "metered by the key proxy",
+  notMetered: "not metered by the key proxy",
   free: "free",
   priced: "charged by use",
   perTurn: (credits: string) => `${credits} credits a turn`,

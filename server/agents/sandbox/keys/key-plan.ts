@@ -147,14 +147,23 @@ export function replacedVariables(sources: KeySources): string[] {
   );
 }
 
-/** Returns the variables with a key for the agent's own requests to its model. Pure. */
-export function agentKeyVariables(entry: AgentConfig): string[] {
-  const names = agentProviders(entry);
-  return PROVIDERS.filter(({ name }) => names.includes(name)).flatMap(({ keyVariables }) => keyVariables);
+/** Variables that a person's own keys or sign-in replace, and those among them that the agent does not receive. */
+export interface PersonalKeys {
+  readonly replaced: readonly string[];
+  readonly withheld: readonly string[];
+}
+
+/** Whether an agent in a sandbox reaches its model with a key that the proxy holds. Pure. */
+export function hasProxiedKey(entry: AgentConfig, gateway: KeySources["gateway"], personal: PersonalKeys | null): boolean {
+  const operators = operatorEnvironment(entry, gateway);
+  const isGiven = (name: string) =>
+    Boolean(operators[name]?.trim() || entry.credentials?.includes(name) || personal?.replaced.includes(name));
+  const providers = PROVIDERS.filter(({ name }) => agentProviders(entry).includes(name));
+  return providers.some(({ keyVariables }) => keyVariables.some((name) => isGiven(name) && !personal?.withheld.includes(name)));
 }
 
 /** Returns the variables that the operator gives to an agent's program. Pure. */
-export function operatorEnvironment(entry: AgentConfig | undefined, gateway: KeySources["gateway"]): Environment {
+function operatorEnvironment(entry: AgentConfig | undefined, gateway: KeySources["gateway"]): Environment {
   return entry?.runtime === "acp" ? { ...minimalEnvironment(gateway, entry.passEnv), ...entry.env } : {};
 }
 

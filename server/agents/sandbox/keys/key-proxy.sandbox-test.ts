@@ -61,6 +61,7 @@ test("the model receives the key and the sandbox never does, and billed tokens e
 
 test("a check, a failed turn and a request between turns are charged, and parallel requests end with the credits", async () => {
   const { provider, rest, client, sessionId, workspace } = await start({ ...PRICING, reserve: "0.5" }, "6");
+  expect(JSON.stringify(await rest("/agents")).match(/"meteredByProxy":\w+/g)).toEqual(['"meteredByProxy":true']);
   expect(await rest("/agents/coder/check", {})).toMatchObject({ ready: true });
   expect(await rest("/billing/balance")).toMatchObject({ available: "5", reserved: "0" });
 

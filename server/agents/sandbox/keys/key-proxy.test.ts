@@ -8,6 +8,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import type { AcpAgent, ModelUsage } from "../../../../generated/gateway/types.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { type AgentEvent, type AgentProvisions, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
+import { hasProxiedKey } from "./key-plan.ts";
 import { KeyProxy } from "./key-proxy.ts";
 import { answerMessage, events, startProvider } from "./testing/mock-provider.ts";
 
@@ -203,4 +204,13 @@ test("stands in for a base URL in the arguments, in a configuration variable and
   expect(provider.requests.map(({ url, headers: received }) => [url, received.authorization])).toEqual(
     ["argument", "variable", "file"].map((name) => [`/${name}/responses`, `Bearer ${KEY}`]),
   );
+});
+
+test("an agent is metered if it has a key of its own provider, and no sign-in of the person takes its place", () => {
+  const claude = (name: string): AcpAgent => ({ runtime: "acp", command: "claude-agent-acp", credentials: [name] });
+  const own = ["ANTHROPIC_API_KEY"];
+  expect(hasProxiedKey(claude("ANTHROPIC_API_KEY"), {}, null)).toBe(true);
+  expect(hasProxiedKey(claude("OPENAI_API_KEY"), { ANTHROPIC_API_KEY: KEY }, null)).toBe(false);
+  expect(hasProxiedKey(claude("OPENAI_API_KEY"), {}, { replaced: own, withheld: [] })).toBe(true);
+  expect(hasProxiedKey(claude("ANTHROPIC_API_KEY"), {}, { replaced: own, withheld: own })).toBe(false);
 });

@@ -1,7 +1,7 @@
 import type { ClientRequest } from "node:http";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { endpointOf } from "../../../core/config/endpoint.ts";
-import { HostNotPermittedError, permittedAddresses, type Resolve } from "../../../core/security/restricted-fetch.ts";
+import { HostNotPermittedError, permittedAddresses } from "../../../core/security/restricted-fetch.ts";
 import { providerConfigsOf } from "../../known-agents.ts";
 import type { Command } from "../../process/process-group.ts";
 import type { AgentEvent, AgentProvisions } from "../../runtime/agent-runtime.ts";
@@ -24,7 +24,6 @@ export interface KeyProxyOptions extends KeySources {
   /** Without it, requests that use tokens are rejected. */
   readonly meter?: RequestMeter | undefined;
   readonly report: (event: AgentEvent) => void;
-  readonly resolve?: Resolve;
 }
 
 const NO_ACCOUNT: RequestMeter = {
@@ -84,13 +83,10 @@ export class KeyProxy implements SandboxPart {
 
   async #request({ isTrusted }: Upstream, url: URL, options: RequestOptions): Promise<ClientRequest> {
     if (isTrusted) return this.#outgoing.request(url, options);
-    const { entry, gateway, resolve } = this.#options;
+    const { entry, gateway } = this.#options;
     const endpoint = endpointOf(url);
     if (endpoint === null) throw new KeyProxyError(400, "The agent's base URL has no valid host.");
-    const found = await permittedAddresses(
-      [],
-      resolve,
-    )(url).catch((error: unknown) => {
+    const found = await permittedAddresses([])(url).catch((error: unknown) => {
       throw error instanceof HostNotPermittedError ? new KeyProxyError(400, `The tenant's base URL is rejected: ${error.message}`) : error;
     });
     const proxy = operatorProxyFor(proxySources(entry, gateway), schemeOf(url), endpoint);
