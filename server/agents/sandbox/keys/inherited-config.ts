@@ -36,6 +36,16 @@ export async function readConfigs(configs: readonly ProviderConfig[], home: Priv
   return sources;
 }
 
+/** Returns the inherited settings files that set one of the variables, which the proxy cannot replace there. */
+export async function filesSetting(variables: readonly string[], home: PrivateHome | undefined): Promise<string[]> {
+  const paths: string[] = [];
+  for (const { path, source } of home?.operatorSettings ?? []) {
+    const text = (await readHomeFile(source.folder, source.path).catch(() => null)) ?? "";
+    if (!path.endsWith(".md") && variables.some((name) => new RegExp(`^[^#]*\\b${name}"?\\s*[:=]`, "m").test(text))) paths.push(path);
+  }
+  return paths;
+}
+
 /** Returns null for invalid text, which the agent reports itself. */
 export function parseConfig(text: string): Fields | null {
   try {

@@ -10,7 +10,7 @@ import { TestClient } from "../../../test/fixtures/test-client.ts";
 import { startProvider } from "./testing/mock-provider.ts";
 
 const KEY = "made-up-key-of-the-operator";
-const AGENT = fileURLToPath(new URL("testing/shell-agent.ts", import.meta.url));
+const AGENT = fileURLToPath(new URL("./testing/shell-agent.ts", import.meta.url));
 /** Uses 1,000 input and 50 output tokens. */
 const ASK = `curl -s "$ANTHROPIC_BASE_URL/v1/messages" -H "x-api-key: $ANTHROPIC_API_KEY" -d '{"model":"m","max_tokens":50}'`;
 /** Each request costs 1 credit. */

@@ -206,6 +206,14 @@ test("stands in for a base URL in the arguments, in a configuration variable and
   );
 });
 
+test("reports a base URL in a settings file, where it cannot be replaced", async () => {
+  const [folder, path] = [await temporaryFolder(), "settings.json"];
+  await writeFile(join(folder, path), JSON.stringify({ env: { ANTHROPIC_BASE_URL: "https://models.invalid" } }));
+  const home = { path: folder, mounts: [], operatorSettings: [{ path, source: { folder, path } }] };
+  const { notices } = await open({ env: { ANTHROPIC_API_KEY: KEY } }, { home });
+  expect(notices).toMatchObject([{ title: "The key proxy cannot use the base URL in settings.json." }]);
+});
+
 test("an agent is metered if it has a key of its own provider, and no sign-in of the person takes its place", () => {
   const claude = (name: string): AcpAgent => ({ runtime: "acp", command: "claude-agent-acp", credentials: [name] });
   const own = ["ANTHROPIC_API_KEY"];

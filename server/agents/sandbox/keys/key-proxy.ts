@@ -8,8 +8,8 @@ import type { AgentEvent, AgentProvisions } from "../../runtime/agent-runtime.ts
 import { operatorProxyFor } from "../network/operator-proxy.ts";
 import { Outgoing, proxySources, type RequestOptions, requestBy, schemeOf } from "../network/outgoing.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
-import { readConfigs } from "./inherited-config.ts";
-import { KeyPlan, type KeySources, type Upstream } from "./key-plan.ts";
+import { filesSetting, readConfigs } from "./inherited-config.ts";
+import { KeyPlan, type KeySources, replacedVariables, type Upstream } from "./key-plan.ts";
 import { KeyServer } from "./key-server.ts";
 import { placeholderSecret } from "./placeholder-secret.ts";
 import { KeyProxyError } from "./proxy-error.ts";
@@ -48,6 +48,11 @@ export class KeyProxy implements SandboxPart {
     const { entry, provisions, meter = NO_ACCOUNT } = this.#options;
     const secret = await placeholderSecret(provisions.placeholderFile);
     const configs = await readConfigs(entry?.runtime === "acp" ? providerConfigsOf(entry) : [], provisions.home);
+    for (const path of await filesSetting(replacedVariables(this.#options), provisions.home)) {
+      const title = `The key proxy cannot use the base URL in ${path}.`;
+      const description = "The operator has to move it into the env of the agent's entry.";
+      this.#options.report({ type: "agent.notice", severity: "warning", title, description });
+    }
     this.#plan ??= new KeyPlan(this.#options, secret);
     const server = new KeyServer({
       plan: this.#plan,
