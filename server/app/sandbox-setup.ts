@@ -9,6 +9,8 @@ import { hasHiddenProgram } from "../agents/sandbox/policy/hidden-programs.ts";
 import { SandboxPolicy } from "../agents/sandbox/policy/sandbox-policy.ts";
 import { type SandboxSupport, testSandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
 import { type Config, ConfigError } from "../core/config/environment.ts";
+import { Layout } from "../core/storage/layout.ts";
+import { agentsSignedInForAll } from "../features/credentials/sign-in-store.ts";
 import type { Core } from "./core.ts";
 import { hiddenPaths } from "./hidden-paths.ts";
 
@@ -40,7 +42,17 @@ export async function sandboxPolicyOf(
     if (await startsContainers(entry, searchPath)) containerAgents.push(agentType);
     if (await hasHiddenProgram(entry, searchPath, hidden)) hiddenAgents.push(agentType);
   }
-  return new SandboxPolicy({ ...facts, config: config.sandbox, devMode: config.devMode, catalogue, containerAgents, hiddenAgents, hidden });
+  const signedInAgents = () => agentsSignedInForAll(new Layout(config.cluster?.filesDir ?? config.dataDir));
+  return new SandboxPolicy({
+    ...facts,
+    signedInAgents,
+    config: config.sandbox,
+    devMode: config.devMode,
+    catalogue,
+    containerAgents,
+    hiddenAgents,
+    hidden,
+  });
 }
 
 /** Builds the sandbox policy of a gateway whose data is open, and reports it in the log and the metrics. */

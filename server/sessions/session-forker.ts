@@ -91,7 +91,7 @@ export class SessionForker {
     Object.assign(record, { status, inputTokens, outputTokens, cost, lastSeq: log.lastSeq });
     await this.#copyFiles(source.record.id, record.id, copied);
     await copyTranscripts(this.#options.storage.layout, source.record.id, record.id, copied.turnIds);
-    if (copied.openTurn === null) await this.#offerAgentSession(source, untilSeq, record.id);
+    if (copied.openTurn === null && mayReadAgentFiles(record, source.record)) await this.#offerAgentSession(source, untilSeq, record.id);
     // Files that were removed meanwhile have been skipped.
     if (source.deletion !== null) throw sessionNotFound(source.record.id);
     await this.#options.storage.applyWal({ sessionId: record.id });
@@ -144,6 +144,11 @@ class ForkedLog {
     if (event.type === "turn_started") this.turnIds.push(event.turnId);
     if (event.type === "file_changed" || event.type === "file_restored") this.files.push(event);
   }
+}
+
+/** Whether a fork may have the agent's own copy of the conversation, in which the keys and tokens of a person are not redacted. */
+function mayReadAgentFiles(fork: SessionRecord, source: SessionRecord): boolean {
+  return source.credentialScope !== "personal" || (fork.credentialScope === "personal" && fork.createdBy === source.createdBy);
 }
 
 /** Returns the repository of a fork. The fork has copies of the files, but the repository itself is cloned again. */

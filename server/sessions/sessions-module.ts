@@ -72,8 +72,17 @@ export function sessionsModule(
     now,
     warn: (message, detail) => log.warn({ detail }, message),
   });
-  const inheritsHome = config.devMode || parts.sandboxPolicy.isEarlierInstallation;
-  const homes = new SessionHomes({ layout, catalogue, developerTenant, inheritsHome, env: process.env, now, log });
+  const homes = new SessionHomes({
+    layout,
+    catalogue,
+    developerTenant,
+    inheritsHome: config.devMode || parts.sandboxPolicy.isEarlierInstallation,
+    sharesFolders: config.sandbox.mode !== "required",
+    tenantIds: () => directory.storedTenants(),
+    env: process.env,
+    now,
+    log,
+  });
   const copies = new CopyRemover({ storage, checks, homes, gateways, now, log });
   const mcpServers = new McpServers({ storage, store: new McpServerStore(storage, secrets), catalogue, networks: config.webhookNetworks });
   provisions.add(mcpServers.provide);

@@ -5,8 +5,14 @@ import { type HomeFacts, homeFactsOf, KNOWN_HOMES } from "../known-agents.ts";
 import type { HomeFile } from "../process/isolation.ts";
 import type { Environment } from "../process/process-environment.ts";
 
-/** Variables that name folders in which programs store their data. */
-const FOLDER_VARIABLES = ["HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME", "XDG_CACHE_HOME", ...KNOWN_HOMES.map(({ variable }) => variable)];
+/** Variables that name folders in which programs store their data, with the folder's usual path in the home. */
+const FOLDERS: Readonly<Environment> = {
+  HOME: "",
+  XDG_CONFIG_HOME: ".config",
+  XDG_STATE_HOME: ".local/state",
+  XDG_CACHE_HOME: ".cache",
+  ...Object.fromEntries(KNOWN_HOMES.map(({ variable, variableFolder }) => [variable, variableFolder])),
+};
 
 export interface HomeSituation {
   readonly entry: AgentConfig;
@@ -14,12 +20,14 @@ export interface HomeSituation {
   readonly home: string;
   /** See `namedFolders`. */
   readonly named: Readonly<Environment>;
+  /** Those of them that the session may write to. For the others it has a folder in its home. */
+  readonly shared: Readonly<Environment>;
   readonly gatewayHome: string;
   /** Whether sessions receive the settings and sign-ins in the gateway's home. */
   readonly inherits: boolean;
   readonly isSandboxed: boolean;
-  /** Whether the tenant or the person has a key for a model. */
-  readonly hasOwnKey: boolean;
+  /** Whether the session may use a sign-in or a key in the operator's folders. */
+  readonly sharesSignIn: boolean;
   /** See `AgentProvisions.signInFolder`. */
   readonly signInFolder: string | undefined;
 }
@@ -47,17 +55,23 @@ export interface HomePlan {
 export function namedFolders(entry: AgentConfig, gateway: Readonly<NodeJS.ProcessEnv>): Environment {
   if (entry.runtime !== "acp") return {};
   const passed = (name: string) => (name !== "HOME" && entry.passEnv?.includes(name) ? gateway[name] : undefined);
-  const values = FOLDER_VARIABLES.map((name) => [name, entry.env?.[name] ?? passed(name) ?? ""] as const);
+  const values = Object.keys(FOLDERS).map((name) => [name, entry.env?.[name] ?? passed(name) ?? ""] as const);
   // A relative path leads into the workspace.
   return Object.fromEntries(values.filter(([, value]) => isAbsolute(value)).map(([name, value]) => [name, resolve(value)]));
 }
 
+/** Returns the named folders that sessions can share: no cache, and none that contains one of the closed paths. Pure. */
+export function shareableFolders(named: Readonly<Environment>, closed: readonly string[]): Environment {
+  const isShareable = (name: string, folder: string) => name !== "XDG_CACHE_HOME" && !closed.some((path) => isWithin(folder, path));
+  return Object.fromEntries(Object.entries(named).filter(([name, folder]) => isShareable(name, folder)));
+}
+
 /** Whether sessions of an entry without a personal key or sign-in write to a folder that it names. Pure. */
 export function sharesNamedFolder(entry: AgentConfig): boolean {
-  if (entry.runtime !== "acp") return false;
-  const passed = FOLDER_VARIABLES.filter((name) => name !== "HOME" && entry.passEnv?.includes(name));
+  // Other gateways of a cluster may have a variable that this one lacks.
+  const named = namedFolders(entry, Object.fromEntries(Object.keys(FOLDERS).map((name) => [name, "/"])));
   const replaced = (entry.credentials ?? []).some(isModelKey) ? homeFactsOf(entry).map(({ variable }) => variable) : [];
-  return [...Object.keys(namedFolders(entry, {})), ...passed].some((name) => !replaced.includes(name));
+  return Object.keys(shareableFolders(named, [])).some((name) => !replaced.includes(name));
 }
 
 /** Whether variables contain a key that a known agent would use in place of its sign-in. Pure. */
@@ -70,37 +84,40 @@ function isModelKey(variable: string): boolean {
 }
 
 /**
- * Decides where the settings and the sign-in of an agent come from. An agent uses a folder that its entry names, unless the session has a
+ * Decides where the settings and the sign-in of an agent come from. An agent uses a shared folder of its entry, unless the session has a
  * key or a sign-in that other sessions must not find there. It then receives only the settings. Pure.
  */
 export function planHome(situation: HomeSituation): HomePlan {
-  const { entry, home, named, gatewayHome, inherits, isSandboxed, hasOwnKey, signInFolder } = situation;
-  const environment: Environment = { HOME: home, ...named };
+  const { entry, home, named, shared, gatewayHome, inherits, isSandboxed, sharesSignIn, signInFolder } = situation;
+  const environment: Environment = { HOME: home };
+  for (const name of Object.keys(named)) environment[name] = shared[name] ?? join(home, FOLDERS[name] ?? "");
   const plan = { settings: [] as HomeFile[], signIns: [] as HomeFile[], signInFields: [] as SignInFields[] };
   if (inherits || !isSandboxed) plan.settings.push({ path: ".npmrc", source: { folder: gatewayHome, path: ".npmrc" } });
   for (const facts of homeFactsOf(entry)) {
-    const isNamed = (named[facts.variable] ?? named["HOME"]) !== undefined;
-    if (isNamed && !hasOwnKey && signInFolder === undefined) continue;
-    if (isNamed) environment[facts.variable] = join(home, facts.variableFolder);
+    const isShared = (facts.variable in named ? facts.variable : "HOME") in shared;
+    if (isShared && sharesSignIn && signInFolder === undefined) continue;
+    if (isShared) environment[facts.variable] = join(home, facts.variableFolder);
     const ofOperator = (path: string) => operatorFile(facts, path, named, inherits ? gatewayHome : undefined);
     const ofSignIn = (path: string) =>
-      signInFolder === undefined ? (hasOwnKey ? undefined : ofOperator(path)) : { folder: signInFolder, path };
+      signInFolder === undefined ? (sharesSignIn ? ofOperator(path) : undefined) : { folder: signInFolder, path };
     plan.settings.push(...withSources(facts.settings, ofOperator), ...withSources(facts.keyFiles ?? [], ofSignIn));
     plan.signIns.push(...withSources(facts.signIn, ofSignIn));
     plan.signInFields.push(...Object.entries(facts.signInFields ?? {}).map(([path, fields]) => ({ path, fields, source: ofSignIn(path) })));
   }
-  return { ...plan, environment, sharedFolders: outermost(Object.values(environment).filter((folder) => !isWithin(home, folder))) };
+  return { ...plan, environment, sharedFolders: Object.values(environment).filter((folder) => !isWithin(home, folder)) };
 }
 
 function operatorFile(
-  { variable, variableFolder }: HomeFacts,
+  { variable }: HomeFacts,
   path: string,
   named: Readonly<Environment>,
   inherited: string | undefined,
 ): HomeFile["source"] | undefined {
+  for (const name of [variable, "XDG_CONFIG_HOME"]) {
+    const below = relative(FOLDERS[name] ?? "", path);
+    if (named[name] !== undefined && !below.startsWith("..")) return { folder: named[name], path: below };
+  }
   const own = named[variable];
-  const below = relative(variableFolder, path);
-  if (own !== undefined && !below.startsWith("..")) return { folder: own, path: below };
   if (own !== undefined && path === basename(path)) return { folder: own, path };
   const folder = named["HOME"] ?? inherited;
   return folder === undefined ? undefined : { folder, path };
@@ -113,7 +130,13 @@ function withSources(paths: readonly string[], sourceOf: (path: string) => HomeF
   });
 }
 
-/** Omits folders below others: a session could replace them by a link, which the next mount would follow. */
-function outermost(folders: readonly string[]): string[] {
-  return [...new Set(folders)].filter((folder) => !folders.some((other) => other !== folder && isWithin(other, folder)));
+/**
+ * Returns the folders to mount for shared ones. A folder below another one is replaced by that: a session could replace it by a link, which
+ * the next mount would follow. Pure.
+ *
+ * @param others folders that the sessions of other entries write to
+ */
+export function outermostFolders(folders: readonly string[], others: readonly string[]): string[] {
+  const all = [...folders, ...others].toSorted((left, right) => left.length - right.length);
+  return [...new Set(folders.map((folder) => all.find((outer) => isWithin(outer, folder)) ?? folder))];
 }

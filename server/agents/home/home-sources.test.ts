@@ -6,7 +6,7 @@ import { folderWith } from "./testing/folder-with.ts";
 
 function sourcesIn(gatewayHome: string, signInFolder?: string) {
   const entry = { runtime: "acp", command: "codex-acp", authMethod: "api-key" } as const;
-  const situation = { home: "/private", named: {}, inherits: true, isSandboxed: true, hasOwnKey: false };
+  const situation = { home: "/private", named: {}, shared: {}, inherits: true, isSandboxed: true, sharesSignIn: true };
   return findHomeSources({ ...situation, entry, gatewayHome, signInFolder });
 }
 

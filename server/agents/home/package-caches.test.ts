@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { readdir } from "node:fs/promises";
+import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { Layout } from "../../core/storage/layout.ts";
@@ -21,17 +21,24 @@ test("sessions that start together receive the installed program of their entry,
   const name = npxFolderOf(npx("agent"));
   const home = await folderWith({ [`.npm/_npx/${name}/package.json`]: "{}", ".npm/_npx/other/package.json": "{}" });
   const caches = new PackageCaches(new Layout(await folderWith()), Date.now);
-  const cache = await caches.open("acme", null);
+  const cache = await caches.open("acme", "shared");
   await Promise.all([1, 2].map(() => caches.copyInstalled(cache, npx("-y", "agent"), home)));
   expect(await readdir(join(cache, "npm/_npx"), { recursive: true })).toEqual([name, `${name}/package.json`]);
+  await rm(join(cache, "npm"), { recursive: true });
+  await caches.copyInstalled(cache, npx("agent"), home);
+  expect(await readdir(join(cache, "npm/_npx"))).toEqual([name]);
 });
 
 test("a tenant and a person have their own caches, which are removed after 30 days without use", async () => {
   let now = Date.now();
   const caches = new PackageCaches(new Layout(await folderWith()), () => now);
-  const folders = await Promise.all([caches.open("acme", null), caches.open("acme", "../ada"), caches.open("globex", null)]);
+  const folders = await Promise.all([
+    caches.open("acme", "shared"),
+    caches.open("acme", { userId: "../ada" }),
+    caches.open("globex", "shared"),
+  ]);
   now += 31 * 86_400_000;
-  await caches.open("acme", null);
+  await caches.open("acme", "shared");
   await caches.sweep("acme");
   expect(folders.map(existsSync)).toEqual([true, false, true]);
 });

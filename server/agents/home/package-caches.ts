@@ -29,6 +29,9 @@ const UNUSED_MS = 30 * 86_400_000;
 /** Makes backup programs skip a folder, see https://bford.info/cachedir/. */
 const CACHE_TAG = "Signature: 8a477f597d28d172789f06886806bc55\n";
 
+/** Users of a cache: the tenant's sessions, those of a person, or agents that delete conversations outside of a private home. */
+export type CacheOwner = "shared" | "deletions" | { readonly userId: string };
+
 /**
  * Caches of package managers. Whoever writes to one can change the programs of all sessions that use it. So each tenant has its own, and so
  * has each person for the sessions with a personal key or sign-in.
@@ -36,7 +39,7 @@ const CACHE_TAG = "Signature: 8a477f597d28d172789f06886806bc55\n";
 export class PackageCaches {
   readonly #layout: Layout;
   readonly #now: () => number;
-  /** Copies of installed programs, by their target. Each is made at most once while the gateway runs. */
+  /** Copies of installed programs that are being made, by their target. */
   readonly #copies = new Map<string, Promise<void>>();
 
   constructor(layout: Layout, now: () => number) {
@@ -44,9 +47,9 @@ export class PackageCaches {
     this.#now = now;
   }
 
-  /** Creates a cache unless it exists, and returns its folder. @param userId null for the cache of the tenant */
-  async open(tenantId: string, userId: string | null): Promise<string> {
-    const name = userId === null ? "shared" : createHash("sha256").update(userId).digest("hex").slice(0, 32);
+  /** Creates a cache unless it exists, and returns its folder. */
+  async open(tenantId: string, owner: CacheOwner): Promise<string> {
+    const name = typeof owner === "string" ? owner : createHash("sha256").update(owner.userId).digest("hex").slice(0, 32);
     const cache = join(this.#layout.tenantCaches(tenantId), name);
     const created = await mkdir(cache, { recursive: true, mode: 0o700 });
     if (created !== undefined) await writeFile(join(this.#layout.caches, "CACHEDIR.TAG"), CACHE_TAG);
@@ -71,8 +74,9 @@ export class PackageCaches {
       }
     };
     const key = join(cache, path);
-    if (!this.#copies.has(key)) this.#copies.set(key, copy());
-    await this.#copies.get(key);
+    const running = this.#copies.get(key) ?? copy().finally(() => this.#copies.delete(key));
+    this.#copies.set(key, running);
+    await running;
   }
 
   /** Removes the caches of a tenant with which no agent has started for 30 days. */

@@ -4,6 +4,12 @@ import { parsedRecord } from "../../core/util/parsed-json.ts";
 
 /** Names of the fields that a refresh changes. */
 const TOKEN_FIELD = /token|access|refresh|expir/i;
+/** Names among them of fields that say where tokens come from. */
+const NO_TOKEN_FIELD = /ur[il]|endpoint|host|server|command|helper|path|file/i;
+/** A token or a time: one word without quotes or the syntax of a shell. */
+const TOKEN = /^[\w.~+/:=-]+$/;
+/** A line of YAML, TOML or an INI file: the text before its value, the value, and the rest. */
+const SETTING = /^(\s*[\w-]+ *[:=] *["']?)([^\s"']+)(["']?\s*)$/;
 /** Maximum length of a sign-in file, in UTF-16 units. */
 const MAX_SIGN_IN_UNITS = 256 * 1024;
 
@@ -14,8 +20,7 @@ const MAX_SIGN_IN_UNITS = 256 * 1024;
 export function withRefreshedTokens(original: string, copy: string): string {
   if (copy.trim() === "" || copy.length > MAX_SIGN_IN_UNITS) return original;
   const [before, after] = [parsedRecord(original), parsedRecord(copy)];
-  // A file that is not JSON is a single token.
-  if (before === null) return copy.includes("{") ? original : copy;
+  if (before === null) return refreshText(original, copy);
   const refreshed = refresh(before, after);
   if (isDeepStrictEqual(refreshed, before)) return original;
   return JSON.stringify(refreshed);
@@ -34,8 +39,26 @@ function refresh(before: Record<string, unknown>, after: unknown): Record<string
     const next = after[name];
     if (isRecord(value)) return [name, refresh(value, next)];
     // An agent empties the tokens that its provider has rejected, which another session may have refreshed.
-    const isToken = TOKEN_FIELD.test(name) && typeof next === typeof value && typeof next !== "object" && Boolean(next);
-    return [name, isToken ? next : value];
+    const isReplaced = typeof next === typeof value && typeof next !== "object" && Boolean(next);
+    return [name, isReplaced && isToken(name, value) ? next : value];
   });
   return Object.fromEntries(fields);
+}
+
+/** Refreshes a file that is not JSON: a single token, or the lines that set one. */
+function refreshText(original: string, copy: string): string {
+  const isSingleToken = (text: string) => TOKEN.test(text) && !/:\/\/|=[^=]/.test(text);
+  if (isSingleToken(original.trim())) return isSingleToken(copy.trim()) ? copy : original;
+  const lines = copy.split("\n");
+  const refreshed = original.split("\n").map((line, index) => {
+    const [, start = "", value, end] = SETTING.exec(line) ?? [];
+    const [, nextStart, next = ""] = SETTING.exec(lines[index] ?? "") ?? [];
+    return start === nextStart && isToken(start, value) && TOKEN.test(next) ? `${start}${next}${end}` : line;
+  });
+  return refreshed.join("\n");
+}
+
+/** Whether a refresh changes a field. Names such as `token_uri` and `refresh_command` do not count. */
+function isToken(name: string, value: unknown): boolean {
+  return TOKEN_FIELD.test(name) && !NO_TOKEN_FIELD.test(name) && !String(value).includes("://");
 }

@@ -1,3 +1,4 @@
+import { readdirSync } from "node:fs";
 import { mkdir, readdir, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
@@ -81,5 +82,14 @@ export class SignInStore {
 
   #rootOf(owner: Person | null): string {
     return owner === null ? this.#layout.signIns : this.#layout.personalSignIns(owner.tenantId, owner.userId);
+  }
+}
+
+/** Returns the types of the agents that are signed in for all tenants; none if the folder cannot be read. */
+export function agentsSignedInForAll(layout: Layout): string[] {
+  try {
+    return readdirSync(layout.signIns).flatMap((name) => FOLDER_NAME.exec(name)?.[1] ?? []);
+  } catch {
+    return [];
   }
 }

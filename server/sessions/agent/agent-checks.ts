@@ -1,4 +1,3 @@
-import { randomUUID } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import { bulkhead } from "cockatiel";
 import type { AgentCheck } from "../../../generated/gateway/types.ts";
@@ -19,6 +18,7 @@ import { failureOf } from "./agent-failure.ts";
 import { type CheckCharges, type CheckLedger, checkCharges } from "./check-charges.ts";
 import type { Provisions, StartingSession } from "./provisions.ts";
 import { RejectedHosts } from "./rejected-hosts.ts";
+import { scratchSessionId } from "./scratch-sessions.ts";
 
 /** Maximum duration of a check, in ms. Shorter than the default timeout of the SDK. */
 const CHECK_MS = 25_000;
@@ -67,7 +67,7 @@ export class AgentChecks {
     const duration = () => ({ durationMs: Math.round(performance.now() - startedAt) });
     const signal = AbortSignal.timeout(timeoutMs);
     const creator = { createdBy: userId, credentialScope: key === null ? "personal" : "shared" } as const;
-    const session = newRecord(randomUUID(), { agentType, name: "", projectId: null, metadata: {}, cwd: null, ...creator }, now());
+    const session = newRecord(scratchSessionId(), { agentType, name: "", projectId: null, metadata: {}, cwd: null, ...creator }, now());
     const workspace = layout.workspace(session.id);
     const hosts = new RejectedHosts();
     let sandbox: Sandbox | undefined;
@@ -83,7 +83,14 @@ export class AgentChecks {
       secrets = new SecretValues(provided.secrets);
       const { runtime, entry } = catalogue.driven(agentType);
       charges = ledger && checkCharges(ledger, { tenantId, userId }, session.id, entry?.pricing);
-      sandbox = createSandbox({ entry, meter: charges?.meter, provisions: provided, workspace, report: (event) => hosts.filter(event), warn });
+      sandbox = createSandbox({
+        entry,
+        meter: charges?.meter,
+        provisions: provided,
+        workspace,
+        report: (event) => hosts.filter(event),
+        warn,
+      });
       const context = contextOf({ sessionId: session.id, provisions: provided, sandbox, workspace, signal, settingsChanged });
       await untilAborted(test(runtime, context), signal, () => notReady(timeoutMs));
       return { ready: true, ...reported, ...duration() };

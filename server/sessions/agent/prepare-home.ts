@@ -44,7 +44,8 @@ export async function prepareHome({ layout, sessionId, plan, cache, isolation, g
     });
   }
   const copied = await Promise.all(plan.settings.map((file) => copySettings(home, file).catch(warn)));
-  const settings = plan.settings.filter((_, index) => copied[index]).map(({ path }) => path);
+  // A killed agent host leaves its copy of a sign-in, which must not outlast a sign-out.
+  const settings = [...plan.settings.filter((_, index) => copied[index]), ...plan.signIns].map(({ path }) => path);
   for (const path of before?.settings ?? []) if (!settings.includes(path)) await removeFromHome(home, path).catch(warn);
   await Promise.all(plan.signInFields.map((fields) => copySignInFields(home, fields).catch(warn)));
   const hadOutsideCopies = before?.hasOutsideCopies ?? (await readStoredSession(memory)) !== null;

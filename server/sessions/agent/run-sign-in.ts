@@ -1,4 +1,3 @@
-import { randomUUID } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
@@ -14,6 +13,7 @@ import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
 import { newRecord } from "../session-record.ts";
 import { failureOf } from "./agent-failure.ts";
+import { scratchSessionId } from "./scratch-sessions.ts";
 import type { SessionHomes } from "./session-homes.ts";
 import { SignInHome } from "./sign-in-home.ts";
 
@@ -43,7 +43,7 @@ export async function runSignIn(options: SignInRunOptions, run: SignInRun): Prom
   const { catalogue, layout, log } = options;
   const { agentType, isPersonal } = run;
   const { runtime, entry } = catalogue.driven(agentType);
-  const id = randomUUID();
+  const id = scratchSessionId();
   const workspace = layout.workspace(id);
   let notice = "";
   try {

@@ -39,3 +39,26 @@ test("a private home has the gateway's tools, passes its conversation to a fork,
   await expect.poll(() => existsSync(layout.home(fork.id))).toBe(false);
   expect(await readdir(join(home, ".codex"))).toEqual(["auth.json"]);
 });
+
+test("the only tenant of an earlier installation keeps the gateway's home without a sandbox, until there is another", async () => {
+  const [home, dataDir] = await Promise.all([folderWith({ ".own/settings": "kept" }), folderWith({ "sandbox-defaults": "compatible" })]);
+  const { open } = await startHomeGateway(home, { withTokens: true, dataDir });
+  const shown = async (token: string) => (await open(token)).run("cat ~/.own/settings");
+  expect([await shown("acme~ada"), await shown("globex~bob"), await shown("acme~ada")]).toEqual(["kept", "", ""]);
+});
+
+test("another member's fork of a personal session does not receive the agent's files, in which a key is not redacted", async () => {
+  const { gateway, open } = await startHomeGateway(
+    await folderWith(),
+    { withTokens: true },
+    { env: { OPENAI_API_KEY: "of-the-operator" } },
+  );
+  await gateway.request("PUT", "/api/v1/me/credentials/OPENAI_API_KEY", { token: "acme~ada", body: { value: "made-up-key-of-ada" } });
+  const session = await open("acme~ada");
+  await session.run("echo $OPENAI_API_KEY | tee -a ~/.codex/sessions/*");
+  const inFork = async (token: string) => {
+    const forked = await gateway.request("POST", `/api/v1/sessions/${session.id}/fork`, { token, body: {} });
+    return (await open(token, ((await forked.json()) as { id: string }).id)).run("grep -h key-of-ad[a] ~/.codex/sessions/* | wc -l");
+  };
+  expect([await inFork("acme~bob"), await inFork("acme~ada")]).toEqual(["0", "1"]);
+});

@@ -28,11 +28,21 @@ test("a session from before sandboxes keeps its conversation and the developer's
   expect(await run("echo $HOME # MANGO")).toBe(home);
   await before.gateway.close();
 
-  const { open } = await startHomeGateway(home, { dataDir: before.gateway.dataDir, env });
+  const { open, layout } = await startHomeGateway(home, { dataDir: before.gateway.dataDir, env });
   const session = await open(undefined, id);
   expect(await session.run("cat ~/.codex/sessions/*")).toContain("MANGO");
   await session.run("cd ~/.claude; sed s/old/new/ .credentials.json > next; mv next .credentials.json");
   await session.delete();
   expect(await readFile(join(home, ".claude/.credentials.json"), "utf8")).toBe('{"accessToken":"new"}');
   await expect.poll(() => readdir(join(home, ".codex/sessions")), { timeout: 30_000 }).toEqual([]);
+  // The program that can write to the gateway's home does not come from the cache of the sessions.
+  expect(await readdir(layout.tenantCaches("dev"))).toEqual(["deletions", "shared"]);
+});
+
+test("where sandboxes are required, the home of an entry only supplies settings", async () => {
+  const named = await folderWith({ ...FILES, ".codex/config.toml": "settings" });
+  const { open } = await startHomeGateway(await folderWith(), { withTokens: true, env }, { env: { HOME: named } });
+  await (await open("acme~ada")).run(`echo changed | tee ~/.codex/config.toml ~/note ${named}/note`);
+  const other = await open("globex~bob");
+  expect(await other.run(`cat ~/.codex/config.toml ~/note ${named}/note ~/.claude/.credentials.json`)).toBe("settings");
 });

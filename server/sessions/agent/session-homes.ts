@@ -5,10 +5,11 @@ import { join, resolve } from "node:path";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { removeFromHome } from "../../agents/home/home-files.ts";
-import { type HomePlan, hasModelKey, namedFolders, planHome } from "../../agents/home/home-plan.ts";
+import { type HomePlan, hasModelKey, namedFolders, outermostFolders, planHome, shareableFolders } from "../../agents/home/home-plan.ts";
 import { findHomeSources, formerAgentFolders } from "../../agents/home/home-sources.ts";
 import { cacheEnvironment, PackageCaches } from "../../agents/home/package-caches.ts";
 import { knownAgentNamed, knownAgentOf } from "../../agents/known-agents.ts";
+import type { Environment } from "../../agents/process/process-environment.ts";
 import type { AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
 import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
 import { EXCEPTIONS } from "../../agents/sandbox/policy/exceptions.ts";
@@ -17,14 +18,19 @@ import type { Layout } from "../../core/storage/layout.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
 import { prepareHome } from "./prepare-home.ts";
 import type { ProvisionSource, StartingSession } from "./provisions.ts";
+import { removeScratchSessions } from "./scratch-sessions.ts";
 
 export interface SessionHomesOptions {
   readonly layout: Layout;
-  readonly catalogue: Pick<AgentCatalogue, "driven">;
+  readonly catalogue: Pick<AgentCatalogue, "driven" | "entries">;
   /** The tenant of the developer who runs the gateway; null outside of development mode. */
   readonly developerTenant: string | null;
   /** Whether sessions receive the settings and sign-ins in the gateway's home. */
   readonly inheritsHome: boolean;
+  /** Whether sessions may write to the folders that entries name in place of a home. */
+  readonly sharesFolders: boolean;
+  /** Lists all tenants. */
+  readonly tenantIds: () => Promise<readonly string[]>;
   /** The gateway's environment. */
   readonly env: Readonly<NodeJS.ProcessEnv>;
   readonly now: () => number;
@@ -49,21 +55,23 @@ export class SessionHomes {
     const { layout, catalogue, env } = this.#options;
     const { session, deletesIn } = starting;
     const { entry } = catalogue.driven(session.agentType);
-    if (entry === undefined || !this.#needsHome(entry, starting, earlier)) return {};
+    if (entry === undefined || !(await this.#needsHome(entry, starting, earlier))) return {};
     const [gatewayHome, { isolation }, warn] = [this.#gatewayHome, earlier, this.#warning(session.id)];
     const home = resolve(layout.home(typeof deletesIn === "object" ? deletesIn.sessionId : session.id));
     if (typeof deletesIn !== "object") await mkdir(home, { recursive: true, mode: 0o700 });
-    const plan = await this.#plan(entry, home, starting, earlier);
+    const shareable = this.#shareable(entry, starting, earlier);
+    const plan = await this.#plan(entry, home, shareable, starting, earlier);
     // Without a mount, only a folder of the home is writable.
     const hasMounts = isolation === undefined || mountsOtherFolders(isolation.launcher);
     const cache = hasMounts ? await this.#openCache(entry, starting, earlier) : join(home, ".cache");
     if (deletesIn === undefined) await prepareHome({ layout, sessionId: session.id, plan, cache, isolation, gatewayHome, env, warn });
-    if (isolation !== undefined) for (const folder of plan.sharedFolders) await mkdir(folder, { recursive: true }).catch(warn);
-    else if (plan.sharedFolders.length > 0) this.#reportSharedFolder(session.agentType);
-    const folders = hasMounts ? [cache, ...plan.sharedFolders.filter(existsSync)] : [];
-    const named = Object.values(namedFolders(entry, this.#options.env));
+    const ofEntries = [...catalogue.entries.values()].flatMap((one) => Object.values(this.#shareable(one, starting, earlier)));
+    const shared = outermostFolders(plan.sharedFolders, ofEntries);
+    if (isolation !== undefined) for (const folder of shared) await mkdir(folder, { recursive: true }).catch(warn);
+    else if (shared.length > 0) this.#reportSharedFolder(session.agentType);
+    const folders = hasMounts ? [cache, ...shared.filter(existsSync)] : [];
     const operatorSettings = plan.settings.filter(
-      ({ source }) => !named.some((folder) => isWithin(folder, resolve(source.folder, source.path))),
+      ({ source }) => !ofEntries.some((folder) => isWithin(folder, resolve(source.folder, source.path))),
     );
     return {
       // These replace the entry's own variables: all tenants would share a cache that it names.
@@ -91,41 +99,64 @@ export class SessionHomes {
     return known !== undefined;
   }
 
-  /** Removes the package caches that are no longer used. */
+  /** Removes the package caches that are no longer used, and the homes of checks and sign-ins that killed gateways have left. */
   async sweep(tenantIds: readonly string[]): Promise<void> {
+    const { layout, now, log } = this.#options;
+    await removeScratchSessions(layout, now()).catch((error: unknown) => log.warn({ error }, "removing scratch folders failed"));
     for (const tenantId of tenantIds) {
-      await this.#caches.sweep(tenantId).catch((error: unknown) => this.#options.log.warn({ tenantId, error }, "removing caches failed"));
+      await this.#caches.sweep(tenantId).catch((error: unknown) => log.warn({ tenantId, error }, "removing caches failed"));
     }
   }
 
-  #needsHome(entry: AgentConfig, { tenantId, session, deletesIn }: StartingSession, earlier: AgentProvisions): boolean {
+  async #needsHome(entry: AgentConfig, { tenantId, session, deletesIn }: StartingSession, earlier: AgentProvisions): Promise<boolean> {
+    const { layout, developerTenant, inheritsHome, tenantIds } = this.#options;
     if (entry.runtime === "podium" || (entry.runtime === "demo" && entry.script === "echo")) return false;
     if (earlier.isolation !== undefined || typeof deletesIn === "object") return true;
     if (entry.runtime === "demo" || deletesIn === "shared") return false;
     const hasCredentials = (entry.credentials ?? []).length > 0 || earlier.isPersonal === true || earlier.signInFolder !== undefined;
     // A session keeps its home, which has the agent's conversation.
-    return tenantId !== this.#options.developerTenant || hasCredentials || existsSync(this.#options.layout.home(session.id));
+    if (hasCredentials || existsSync(layout.home(session.id))) return true;
+    if (developerTenant !== null) return tenantId !== developerTenant;
+    return !inheritsHome || (await tenantIds()).some((other) => other !== tenantId);
   }
 
-  async #plan(entry: AgentConfig, home: string, { deletesIn }: StartingSession, earlier: AgentProvisions): Promise<HomePlan> {
-    const { env, inheritsHome } = this.#options;
-    const { isolation, signInFolder } = earlier;
-    const gatewayHome = this.#gatewayHome;
-    const given = Object.entries(namedFolders(entry, env));
+  /** Returns the folders of an entry that its agent may write to, by variable. */
+  #shareable(entry: AgentConfig, { deletesIn }: StartingSession, { isolation }: AgentProvisions): Environment {
+    const named = namedFolders(entry, this.#options.env);
+    if (isolation === undefined) return shareableFolders(named, []);
+    if (!mountsOtherFolders(isolation.launcher) || !(this.#options.sharesFolders || deletesIn === "shared")) return {};
     // A sandbox contains neither the gateway's home as a whole, nor its data.
-    const closed = isolation === undefined ? [] : [gatewayHome, ...isolation.hidden];
-    const usable = given.filter(([, folder]) => !closed.some((path) => isWithin(folder, path)));
-    const inherits = inheritsHome || usable.length < given.length;
-    const situation = { entry, home, gatewayHome, inherits, isSandboxed: isolation !== undefined, named: Object.fromEntries(usable) };
-    if (deletesIn !== "shared") return findHomeSources({ ...situation, hasOwnKey: hasModelKey(earlier.environment), signInFolder });
-    const plan = planHome({ ...situation, hasOwnKey: false, signInFolder: undefined });
+    return shareableFolders(named, [this.#gatewayHome, ...isolation.hidden]);
+  }
+
+  async #plan(
+    entry: AgentConfig,
+    home: string,
+    shared: Environment,
+    { deletesIn }: StartingSession,
+    earlier: AgentProvisions,
+  ): Promise<HomePlan> {
+    const { env, inheritsHome, sharesFolders } = this.#options;
+    const { isolation, signInFolder } = earlier;
+    const [gatewayHome, named] = [this.#gatewayHome, namedFolders(entry, env)];
+    const inherits = inheritsHome || (sharesFolders && named["HOME"] === gatewayHome);
+    const situation = { entry, home, gatewayHome, inherits, isSandboxed: isolation !== undefined, named, shared };
+    const sharesSignIn = (inheritsHome || sharesFolders) && !hasModelKey(earlier.environment);
+    if (deletesIn !== "shared") return findHomeSources({ ...situation, sharesSignIn, signInFolder });
+    const plan = planHome({ ...situation, sharesSignIn: true, signInFolder: undefined });
     // No program of a member runs during a deletion, unless a session has left one in a folder of the entry.
-    if (usable.length > 0) return plan;
+    if (plan.sharedFolders.length > 0) return plan;
     return { ...plan, environment: { HOME: gatewayHome }, sharedFolders: await formerAgentFolders(gatewayHome, isolation?.hidden ?? []) };
   }
 
-  async #openCache(entry: AgentConfig, { tenantId, session }: StartingSession, { isPersonal }: AgentProvisions): Promise<string> {
-    const cache = resolve(await this.#caches.open(tenantId, isPersonal ? session.createdBy : null));
+  async #openCache(
+    entry: AgentConfig,
+    { tenantId, session, deletesIn }: StartingSession,
+    { isPersonal }: AgentProvisions,
+  ): Promise<string> {
+    const owner = isPersonal ? { userId: session.createdBy } : "shared";
+    // Such a deletion can write to the gateway's home, so its program must not come from a cache that members can change.
+    const cache = resolve(await this.#caches.open(tenantId, deletesIn === "shared" ? "deletions" : owner));
     await this.#caches.copyInstalled(cache, entry, this.#gatewayHome).catch(this.#warning(session.id));
     return cache;
   }

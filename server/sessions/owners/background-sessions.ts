@@ -71,6 +71,7 @@ export function backgroundSessions(options: BackgroundSessionsOptions): Backgrou
         connection: null,
         http: null,
         address,
+        isAutomatic: true,
         correlationId,
         log: () => log,
       });

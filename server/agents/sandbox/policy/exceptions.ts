@@ -43,6 +43,11 @@ export const EXCEPTIONS = {
     kind: "agent_folder",
     cause:
       "Sessions of all tenants can read and change a folder that the entry in AGENTS_FILE names, such as HOME, and what agents store there.",
-    remedy: "Remove HOME, CODEX_HOME, CLAUDE_CONFIG_DIR, GEMINI_CLI_HOME and the XDG variables from the entry's env and passEnv.",
+    remedy: "Remove HOME, CODEX_HOME, CLAUDE_CONFIG_DIR, GEMINI_CLI_HOME and the XDG variables from the entry, or set SANDBOX=required.",
+  },
+  sharedSignIn: {
+    kind: "shared_sign_in",
+    cause: "Sessions of all tenants can read and replace the tokens of the sign-in that an operator has stored for the agent.",
+    remedy: "Give tenants or people their own keys or sign-ins, and run: diminuendo agents sign-out AGENT",
   },
 } as const satisfies Record<string, SandboxException>;

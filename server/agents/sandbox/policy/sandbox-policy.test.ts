@@ -23,6 +23,7 @@ function policyOf(env: Env, sandbox?: AcpAgent["sandbox"], options: Partial<Sand
     catalogue: new AgentCatalogue({ coder: entry, remote: { runtime: "podium", agent: "coder" } }),
     containerAgents: [],
     hiddenAgents: [],
+    signedInAgents: () => [],
     hidden: ["/data"],
     diskSize: 100 * GIB,
     hasEarlierData: false,
@@ -116,4 +117,13 @@ test("a cluster reports the gateway with the least isolation, and does not need 
   };
   const states = await clusterStates(gateways, policyOf({}))();
   expect(states.get("coder")).toMatchObject({ state: "unavailable", cause: expect.stringMatching(/AppArmor.*some gateways/) });
+});
+
+test.each([
+  ["auto", ["agent_folder", "shared_sign_in"]],
+  ["required", ["shared_sign_in"]],
+])("with %s, an agent with a home of its entry and a sign-in for all tenants has the exceptions %j", (SANDBOX, kinds) => {
+  const catalogue = new AgentCatalogue({ coder: { runtime: "acp", command: "coder", env: { HOME: "/named" } } });
+  const policy = policyOf({ SANDBOX }, undefined, { catalogue, signedInAgents: () => ["coder"] });
+  expect(stateOf(policy)?.exceptions.map(({ kind }) => kind)).toEqual(kinds);
 });

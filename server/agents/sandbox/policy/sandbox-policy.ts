@@ -22,6 +22,8 @@ export interface SandboxPolicyOptions {
   readonly containerAgents: readonly string[];
   /** Types of the agents whose program is in a hidden place. */
   readonly hiddenAgents: readonly string[];
+  /** Returns the types of the agents that have a stored sign-in for all tenants. */
+  readonly signedInAgents: () => readonly string[];
   /** See `Isolation.hidden`. */
   readonly hidden: readonly string[];
   /** Size in bytes of the file system that has the workspaces. */
@@ -86,7 +88,7 @@ export class SandboxPolicy {
     if (failure !== null) return { state: "unavailable", cause: failure.cause, remedy: failure.remedy, exceptions: [] };
     const exemption = this.#exemptionOf(agentType);
     if (exemption !== null) return { state: "exempt", ...exemption, exceptions: [] };
-    return { state: "active", exceptions: [...this.#exceptionsOf(agentType), ...this.#folderExceptionsOf(agentType)] };
+    return { state: "active", exceptions: [...this.#exceptionsOf(agentType), ...this.#homeExceptionsOf(agentType)] };
   }
 
   #exceptionsOf(agentType: string): SandboxException[] {
@@ -96,9 +98,11 @@ export class SandboxPolicy {
     return [...(hosts === undefined ? [EXCEPTIONS.earlierNetwork] : exceptions), EXCEPTIONS.homeFiles];
   }
 
-  #folderExceptionsOf(agentType: string): SandboxException[] {
-    const entry = this.#options.catalogue.entries.get(agentType);
-    return entry !== undefined && sharesNamedFolder(entry) ? [EXCEPTIONS.agentFolder] : [];
+  #homeExceptionsOf(agentType: string): SandboxException[] {
+    const { config, catalogue, signedInAgents } = this.#options;
+    const entry = catalogue.entries.get(agentType);
+    const sharesFolder = config.mode !== "required" && entry !== undefined && sharesNamedFolder(entry);
+    return [...(sharesFolder ? [EXCEPTIONS.agentFolder] : []), ...(signedInAgents().includes(agentType) ? [EXCEPTIONS.sharedSignIn] : [])];
   }
 
   #exemptionOf(agentType: string): Explanation | null {

@@ -44,6 +44,7 @@ export function testStoredSignIns(sandbox: "off" | "required"): void {
     expect(await ofEve()).toContain("not signed in");
     await signIn(ADA, "agent-sign-ins", "right-all");
     expect(await ofEve()).toContain("right-all");
+    expect((await (await call(ADA, "GET", "agents")).text()).includes("shared_sign_in")).toBe(sandbox === "required");
     expect(await ofBob()).toContain('{"code":"right-bob","access_token":"[redacted]"}');
     await call(BOB, "DELETE", "me/signed-in-agents/agent");
     expect(await ofBob()).toContain("right-all");
