@@ -5341,9 +5341,10 @@ export interface SandboxException {
 
 /**
  * Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
- * `agent_folder` for a folder that the agent's entry names in place of a home folder. Later versions may add others.
+ * `agent_folder` for a folder that the agent's entry names in place of a home folder, `shared_sign_in` for a sign-in that is stored for all
+ * tenants. Later versions may add others.
  */
-export type SandboxExceptionKind = string | "network" | "home_files" | "agent_folder";
+export type SandboxExceptionKind = string | "network" | "home_files" | "agent_folder" | "shared_sign_in";
 
 /** The sandbox is ready. */
 export interface SandboxInit {

@@ -77,7 +77,6 @@ export function sessionsModule(
     catalogue,
     developerTenant,
     inheritsHome: config.devMode || parts.sandboxPolicy.isEarlierInstallation,
-    sharesFolders: config.sandbox.mode !== "required",
     tenantIds: () => directory.storedTenants(),
     env: process.env,
     now,

@@ -27,8 +27,6 @@ export interface SessionHomesOptions {
   readonly developerTenant: string | null;
   /** Whether sessions receive the settings and sign-ins in the gateway's home. */
   readonly inheritsHome: boolean;
-  /** Whether sessions may write to the folders that entries name in place of a home. */
-  readonly sharesFolders: boolean;
   /** Lists all tenants. */
   readonly tenantIds: () => Promise<readonly string[]>;
   /** The gateway's environment. */
@@ -124,7 +122,7 @@ export class SessionHomes {
   #shareable(entry: AgentConfig, { deletesIn }: StartingSession, { isolation }: AgentProvisions): Environment {
     const named = namedFolders(entry, this.#options.env);
     if (isolation === undefined) return shareableFolders(named, []);
-    if (!mountsOtherFolders(isolation.launcher) || !(this.#options.sharesFolders || deletesIn === "shared")) return {};
+    if (!mountsOtherFolders(isolation.launcher) || (isolation.isRequired && deletesIn !== "shared")) return {};
     // A sandbox contains neither the gateway's home as a whole, nor its data.
     return shareableFolders(named, [this.#gatewayHome, ...isolation.hidden]);
   }
@@ -136,12 +134,12 @@ export class SessionHomes {
     { deletesIn }: StartingSession,
     earlier: AgentProvisions,
   ): Promise<HomePlan> {
-    const { env, inheritsHome, sharesFolders } = this.#options;
+    const { env, inheritsHome } = this.#options;
     const { isolation, signInFolder } = earlier;
     const [gatewayHome, named] = [this.#gatewayHome, namedFolders(entry, env)];
-    const inherits = inheritsHome || (sharesFolders && named["HOME"] === gatewayHome);
+    const inherits = inheritsHome || (!isolation?.isRequired && named["HOME"] === gatewayHome);
     const situation = { entry, home, gatewayHome, inherits, isSandboxed: isolation !== undefined, named, shared };
-    const sharesSignIn = (inheritsHome || sharesFolders) && !hasModelKey(earlier.environment);
+    const sharesSignIn = (inheritsHome || !isolation?.isRequired) && !hasModelKey(earlier.environment);
     if (deletesIn !== "shared") return findHomeSources({ ...situation, sharesSignIn, signInFolder });
     const plan = planHome({ ...situation, sharesSignIn: true, signInFolder: undefined });
     // No program of a member runs during a deletion, unless a session has left one in a folder of the entry.

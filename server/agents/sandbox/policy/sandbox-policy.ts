@@ -59,6 +59,7 @@ export class SandboxPolicy {
       sharesNetwork: sharesNetwork(hosts),
       hosts,
       ...(ofEntry.hosts !== undefined && { hasOwnHosts: true }),
+      ...(this.#options.config.mode === "required" && { isRequired: true }),
       limits: {
         processes: limits.processes,
         memory: bytesOf(limits.memory) ?? 0,

@@ -662,9 +662,11 @@ SandboxExceptionKind: TypeAlias = Union[
     Literal["network"],
     Literal["home_files"],
     Literal["agent_folder"],
+    Literal["shared_sign_in"],
 ]
 """Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
-`agent_folder` for a folder that the agent's entry names in place of a home folder. Later versions may add others.
+`agent_folder` for a folder that the agent's entry names in place of a home folder, `shared_sign_in` for a sign-in that is stored for all
+tenants. Later versions may add others.
 """
 
 
