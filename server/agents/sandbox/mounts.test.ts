@@ -58,6 +58,18 @@ test.each<[string, Setup, Record<string, string>, string[]]>([
     empty("home/agent.js", "home/work.js", "home/node_modules/x/index.js"),
     ["home/notes", "home/.ssh/id_ed25519", "home/.secrets.sh"],
   ],
+  [
+    "a script in the folder of an agent without its sign-in and conversations",
+    { entry: { command: "@/home/.codex/start.sh", args: ["@/home/.config/server.js"] } },
+    empty("home/.codex/start.sh", "home/.config/server.js"),
+    ["home/.codex/auth.json", "home/.codex/sessions/one.jsonl", "home/.config/gh/hosts.yml"],
+  ],
+  [
+    "the entries beside hidden files in nested folders",
+    { read: ["@"], hidden: ["@/rooms.json", "@/a/agents.json", "@/a/b/key"] },
+    { ...empty("a/main.js", "a/b/tool", "a/c/tool"), "a/link": "-> main.js" },
+    ["rooms.json", "a/agents.json", "a/b/key", "data/encryption-keys", "home/notes"],
+  ],
   ["only the file of an option", { entry: { args: ["--config=@/etc/agent.toml"] } }, empty("etc/agent.toml"), ["etc/other.toml"]],
   [
     "files and software that variables name, but no state",

@@ -21,7 +21,7 @@ export class Installations {
   readonly #isTooWide: (folder: string) => boolean;
 
   /**
-   * @param ownFolders the gateway's home and working folder
+   * @param ownFolders the gateway's home and working folder, and the folders of that home with sign-ins
    * @param isTooWide whether a folder holds too much else to be shown as a whole
    */
   constructor(ownFolders: readonly string[], isTooWide: (folder: string) => boolean) {
