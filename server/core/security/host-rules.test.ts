@@ -66,6 +66,7 @@ describe("rules", () => {
     ["public", "example.com:443", "2606:2800::1", true],
     ["public", "example.com:443", "10.0.0.1", false],
     ["public", "example.com:443", "169.254.1.1", false],
+    ["public", "example.com:443", "168.63.129.16", false],
     ["public", "example.com:443", "0.0.0.0", false],
     ["public", "example.com:443", "64:ff9b::a00:1", false],
     ["public", "example.com:443", "2002:a00:1::", false],

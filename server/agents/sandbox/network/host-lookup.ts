@@ -5,6 +5,8 @@ import { SerialQueue } from "../../../core/util/serial-queue.ts";
 
 /** Maximum number of names that wait for their look-up. */
 const MAX_WAITING = 64;
+/** Time in ms after which callers no longer wait for a name, so that its look-up does not begin. */
+export const LOOKUP_MS = 30_000;
 
 /** Looks names up for one session, one at a time, because look-ups occupy threads that all sessions of the process share. */
 export class HostLookup {
@@ -21,8 +23,9 @@ export class HostLookup {
     const known = this.#waiting.get(name);
     if (known !== undefined) return known;
     if (this.#waiting.size >= MAX_WAITING) throw Object.assign(new Error("Too many look-ups are waiting."), { code: "EAI_AGAIN" });
+    const deadline = performance.now() + LOOKUP_MS;
     const found = this.#queue
-      .run("", () => this.#resolve(name, { all: true }))
+      .run("", async () => (performance.now() < deadline ? this.#resolve(name, { all: true }) : []))
       .then(
         (all) => all.flatMap(({ address }) => canonicalAddress(address) ?? []),
         () => [],

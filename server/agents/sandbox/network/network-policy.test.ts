@@ -1,6 +1,7 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { AcpAgent } from "../../../../generated/gateway/types.ts";
 import { type Endpoint, formatEndpoint, parseEndpoint } from "../../../core/config/endpoint.ts";
+import { HostLookup, LOOKUP_MS } from "./host-lookup.ts";
 import { namedEndpoints } from "./named-endpoints.ts";
 import { NetworkPolicy, type NetworkPolicyOptions } from "./network-policy.ts";
 import { operatorProxyFor } from "./operator-proxy.ts";
@@ -66,6 +67,20 @@ test("a name is looked up once, and never if the rules reject it", async () => {
   const policy = policyOf({ hosts: ["www.example", "10.0.0.0/8"] }, asked);
   await Promise.allSettled(["www.example:443", "www.example:80", "inner.example:443"].map((each) => policy.route(at(each), "https")));
   expect(asked).toEqual(["www.example"]);
+});
+
+test("names for which nobody waits any longer occupy no thread", async () => {
+  vi.useFakeTimers({ toFake: ["performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const asked: string[] = [];
+  const lookup = new HostLookup(async (host) => {
+    asked.push(host);
+    vi.advanceTimersByTime(LOOKUP_MS);
+    return [];
+  });
+  await Promise.all(["a.example", "b.example"].map((name) => lookup.addressesOf(name)));
+  await lookup.addressesOf("c.example");
+  expect(asked).toEqual(["a.example", "c.example"]);
 });
 
 test("loopback ports are relayed if the operator names or permits them, and the gateway's only by the hosts", () => {

@@ -7,14 +7,12 @@ import { type Endpoint, endpointOf, formatEndpoint, parseEndpoint } from "../../
 import { HostRules } from "../../../core/security/host-rules.ts";
 import { isLoopbackHost, isPublicAddress } from "../../../core/security/public-address.ts";
 import type { Resolve } from "../../../core/security/restricted-fetch.ts";
-import { HostLookup } from "./host-lookup.ts";
+import { HostLookup, LOOKUP_MS } from "./host-lookup.ts";
 import { operatorProxyFor, type Variables } from "./operator-proxy.ts";
 import type { Route } from "./outgoing.ts";
 import { HostRejectedError, type HostsSetting } from "./rejected-host.ts";
 
-/** Maximum time for a look-up in ms. */
-const LOOKUP_MS = 30_000;
-/** The same if the operator's proxy can look the name up instead. Such networks often leave look-ups unanswered. */
+/** Maximum time for a look-up in ms if the operator's proxy can do it instead. Such networks often leave look-ups unanswered. */
 const PROXIED_LOOKUP_MS = 2_000;
 
 export interface NetworkPolicyOptions extends HostsSetting {

@@ -43,7 +43,7 @@ export class Outgoing {
     const endpoint = endpointOf(url);
     if (endpoint === null) throw new Error("The URL has no valid host.");
     const route = { endpoint, proxy: operatorProxyFor(this.#variables, schemeOf(url), endpoint) };
-    const agent = this.#agents.get(url.origin) ?? agentFor(url, route, true);
+    const agent = this.#agents.get(url.origin) ?? agentFor(url, route, { keepAlive: true });
     this.#agents.set(url.origin, agent);
     return requestBy(route, url, options, agent);
   }
@@ -65,7 +65,7 @@ export function schemeOf(url: URL): "http" | "https" {
 }
 
 /** Opens a request, whose body is still to be written. By default, it has its own connection. */
-export function requestBy(route: Route, url: URL, options: RequestOptions, agent = agentFor(url, route, false)): ClientRequest {
+export function requestBy(route: Route, url: URL, options: RequestOptions, agent = agentFor(url, route, options)): ClientRequest {
   const { proxy, addresses } = route;
   if (proxy === null || schemeOf(url) === "https") return clientOf(url).request(url, { ...options, ...pinned(addresses), agent });
   const path = `${url.origin}${options.path ?? url.pathname + url.search}`;
@@ -118,22 +118,23 @@ function requestToProxy(proxy: URL, options: RequestOptions, agent: http.Agent |
   return clientOf(proxy).request(origin, { ...options, headers, agent, servername });
 }
 
-function agentFor(url: URL, route: Route, keepAlive: boolean): http.Agent {
-  if (route.proxy !== null && schemeOf(url) === "https") return new TunnelAgent(route, keepAlive);
+/** @param signal of the agent's only request. Node.js does not end a connection attempt of `TunnelAgent` with its request. */
+function agentFor(url: URL, route: Route, { keepAlive = false, signal }: RequestOptions & { keepAlive?: boolean }): http.Agent {
+  if (route.proxy !== null && schemeOf(url) === "https") return new TunnelAgent(() => connectBy(route, signal), keepAlive);
   return new (clientOf(route.proxy ?? url).Agent)({ keepAlive });
 }
 
 /** An agent that speaks TLS inside of tunnels. */
 class TunnelAgent extends https.Agent {
-  readonly #route: Route;
+  readonly #connect: () => Promise<Socket>;
 
-  constructor(route: Route, keepAlive: boolean) {
+  constructor(openTunnel: () => Promise<Socket>, keepAlive: boolean) {
     super({ keepAlive });
-    this.#route = route;
+    this.#connect = openTunnel;
   }
 
   override createConnection(options: https.RequestOptions, created: (error: Error | null, stream: Duplex) => void): undefined {
-    connectBy(this.#route)
+    this.#connect()
       .then((socket) => {
         socket.allowHalfOpen = false;
         return super.createConnection({ ...options, socket } as https.RequestOptions) as Duplex;

@@ -138,6 +138,18 @@ test("the operator's proxy gets its credentials and names that only it knows, an
   });
 });
 
+test("a request that a program abandons leaves no connection to the operator's proxy", async () => {
+  const silent = createServer();
+  const { open } = await openNetwork(["far.example"], { gateway: { https_proxy: `http://127.0.0.1:${await listen(silent)}` } });
+  const inner = open();
+  inner.write("GET https://far.example/ HTTP/1.1\r\n\r\n");
+  const [outer] = (await once(silent, "connection")) as [Socket];
+  const received = readAll(outer);
+  await once(outer, "data");
+  inner.destroy();
+  expect(await received).toMatch(/^CONNECT far.example:443 /);
+});
+
 test("the relay to the git proxy follows its port, and closing ends the connections", async () => {
   const folder = await temporaryFolder();
   const [file, former, current] = [join(folder, "git-proxy"), await listen(createServer()), lateEcho()];

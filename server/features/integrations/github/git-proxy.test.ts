@@ -36,6 +36,14 @@ test("an agent that has outlived the gateway reaches its repository by the same 
   expect(await statusOf(url)).toBe(200);
 });
 
+test("the port that all sandboxes share gives a session no access to the repository of another", async () => {
+  const proxy = (await prepared()).start();
+  const own = await proxy.open("acme", "session", REPOSITORY);
+  const other = await proxy.open("globex", "other", { owner: "globex", name: "shop" });
+  const urls = [own.url, other.url, own.url.replace(own.key, "session")];
+  expect(await Promise.all(urls.map(statusOf))).toEqual([200, 403, 403]);
+});
+
 test("the key of a session that has moved to another gateway is rejected", async () => {
   let isOwned = true;
   const { url } = await (await prepared()).start(() => isOwned).open("acme", "session", REPOSITORY);
