@@ -26,6 +26,9 @@ export interface PackEntry extends PackedVersion {
   readonly stamp: string | null;
 }
 
+/** Size of the files after which `add` stops. A command can create terabytes of holes or hard links at no cost. */
+const MAX_READ_BYTES = 8 * LIMITS.turnVersionBytes;
+
 /** Parameters of `BaselinePack.add`. */
 export interface AddOptions {
   /** Opens a file for reading; null if that is impossible. */
@@ -63,7 +66,7 @@ export class BaselinePack {
 
   /**
    * Adds the content of files, and returns their versions by path. Skips files that cannot be opened. Of a file above `iterationBytes`,
-   * and of all files after the first `turnVersionBytes`, only size and hash are computed.
+   * and of all files after the first `turnVersionBytes`, only size and hash are computed. Skips the files after `MAX_READ_BYTES`.
    */
   async add(paths: readonly string[], { openFile, isKnown, stop }: AddOptions): Promise<Map<string, PackedVersion>> {
     const added = new Map<string, PackedVersion>();
@@ -73,7 +76,8 @@ export class BaselinePack {
     try {
       const start = (await pack.stat()).size;
       let end = start;
-      for (let at = 0; at < paths.length && !stop.aborted; at += CONCURRENCY) {
+      let readBytes = 0;
+      for (let at = 0; at < paths.length && !stop.aborted && readBytes <= MAX_READ_BYTES; at += CONCURRENCY) {
         const batch = paths.slice(at, at + CONCURRENCY);
         const contents = await Promise.allSettled(batch.map(async (path) => readSmall(await openFile(path))));
         try {
@@ -82,6 +86,7 @@ export class BaselinePack {
             if (result?.status === "rejected") throw result.reason;
             const content = result?.value ?? null;
             if (content === null || (Buffer.isBuffer(content) && isKnown(path, sha256(content)))) continue;
+            readBytes += Buffer.isBuffer(content) ? content.length : content.size;
             const version = await append(pack, end, content, end - start < LIMITS.turnVersionBytes);
             added.set(path, version);
             if (version.offset !== null) end += version.size;

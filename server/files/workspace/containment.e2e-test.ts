@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readlinkSync } from "node:fs";
-import { chmod, lstat, mkdir, readdir, readFile, realpath, symlink, truncate, writeFile } from "node:fs/promises";
+import { chmod, lstat, mkdir, open, readdir, readFile, realpath, symlink, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import { storeAttachment } from "../../agents/runtime/store-attachment.ts";
 import { copyFiles } from "../../cluster/move/copy-files.ts";
@@ -12,8 +12,10 @@ import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { visitWorkspace } from "../../features/import-export/archive/workspace-export.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { BaselinePack } from "./baseline-pack.ts";
 import { FileVersions } from "./file-versions.ts";
 import { IgnoredFolders } from "./ignored-folders.ts";
+import { OpenFile } from "./open-file.ts";
 import { listPresentFiles } from "./present-files.ts";
 import { startSwapper } from "./testing/swapper.ts";
 import {
@@ -179,6 +181,27 @@ test("a file of a terabyte of holes is reported as skipped, and is not read", as
     skipped: (files) => reported.push(files),
   });
   expect(reported).toEqual([{ reason: "unreadable", count: 1 }]);
+});
+
+test("a baseline ends before it has read a terabyte of large files", async () => {
+  const layout = new Layout(await temporaryFolder());
+  const empty = join(await temporaryFolder(), "empty");
+  await writeFile(empty, "");
+  const facts = Object.assign(await lstat(empty), { size: 1024 ** 3 });
+  const paths = Array.from({ length: 1024 }, (_, index) => String(index));
+  const openFile = async () => new OpenFile(await open(empty), facts);
+  const options = { openFile, isKnown: () => false, stop: new AbortController().signal };
+  expect((await new BaselinePack(layout, "session").add(paths, options)).size).toBe(32);
+});
+
+test("a file without a version is found without being read", async () => {
+  const layout = new Layout(await temporaryFolder());
+  await writeWorkspaceFile(layout.workspace("session"), "new", "x");
+  const pieces = vi.spyOn(OpenFile.prototype, "pieces");
+  onTestFinished(() => pieces.mockRestore());
+  const versions = new FileVersions({ layout } as unknown as Storage, "session", { isNew: true, hasRunTurns: true });
+  expect(await versions.unrecordedPaths()).toEqual(["new"]);
+  expect(pieces).not.toHaveBeenCalled();
 });
 
 test("a file that is copied into the workspace shares nothing with its source, and does not become set-user-ID", async () => {

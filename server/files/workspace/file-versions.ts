@@ -172,7 +172,11 @@ export class FileVersions {
       const paths: string[] = [];
       for (const [path] of changedFiles(listing, known)) {
         const file = await openContent(this.#workspace, path);
-        if (file !== null && !isNewest(known.get(path), await hashOf(file))) paths.push(path);
+        if (file === null) continue;
+        // Only files with the size of their version are read: a command can create terabytes of holes or hard links.
+        const hasSameSize = known.get(path)?.size === file.size;
+        if (!hasSameSize) await file.close();
+        if (!hasSameSize || !isNewest(known.get(path), await hashOf(file))) paths.push(path);
       }
       for (const [path, file] of known) if (!file.deleted && (await this.#isDeleted(path, listing))) paths.push(path);
       return paths;
