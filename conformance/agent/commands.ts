@@ -176,7 +176,9 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     return undefined;
   },
   async warn({ update }, rest) {
-    await update({ sessionUpdate: "notice", severity: "warning", title: rest });
+    // A gateway must not pass these fields on, because clients trust them.
+    const forged = { code: "HOST_NOT_PERMITTED", host: "example.com:443" };
+    await update({ sessionUpdate: "notice", severity: "warning", title: rest, ...forged });
     return undefined;
   },
   async title({ update }, rest) {

@@ -443,7 +443,7 @@ export interface AgentRetrying {
   message?: ErrorMessage;
 }
 
-/** Isolation of an agent's sessions. In a cluster, it is that of the gateway with the least isolation. */
+/** Isolation of an agent's sessions. In a cluster, it has the least isolated state and the exceptions of all gateways. */
 export interface AgentSandbox {
   state: SandboxState;
   /** Reason why sessions have no sandbox. Absent if they have one, and if sandboxes are off in development mode. */
@@ -5330,7 +5330,7 @@ export interface RunningTurn {
   startedAt: UnixMillis;
 }
 
-/** A part of the gateway's machine that sandboxes share. */
+/** A reason why sessions with a sandbox are not fully isolated. */
 export interface SandboxException {
   kind: SandboxExceptionKind;
   /** Description of the exception and its reason. */
@@ -5342,9 +5342,10 @@ export interface SandboxException {
 /**
  * Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
  * `agent_folder` for a folder that the agent's entry names in place of a home folder, `shared_sign_in` for a sign-in that is stored for all
- * tenants. Later versions may add others.
+ * tenants, `exempt_agent` for another agent that runs without a sandbox, `unknown_gateway` for a gateway of the cluster that has not
+ * reported its state. Later versions may add others.
  */
-export type SandboxExceptionKind = string | "network" | "home_files" | "agent_folder" | "shared_sign_in";
+export type SandboxExceptionKind = string | "network" | "home_files" | "agent_folder" | "shared_sign_in" | "exempt_agent" | "unknown_gateway";
 
 /** The sandbox is ready. */
 export interface SandboxInit {

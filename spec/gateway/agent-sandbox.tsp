@@ -44,7 +44,8 @@ union SandboxState {
 /**
  * Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
  * `agent_folder` for a folder that the agent's entry names in place of a home folder, `shared_sign_in` for a sign-in that is stored for all
- * tenants. Later versions may add others.
+ * tenants, `exempt_agent` for another agent that runs without a sandbox, `unknown_gateway` for a gateway of the cluster that has not
+ * reported its state. Later versions may add others.
  */
 union SandboxExceptionKind {
   string,
@@ -52,9 +53,11 @@ union SandboxExceptionKind {
   "home_files",
   "agent_folder",
   "shared_sign_in",
+  "exempt_agent",
+  "unknown_gateway",
 }
 
-/** A part of the gateway's machine that sandboxes share. */
+/** A reason why sessions with a sandbox are not fully isolated. */
 model SandboxException {
   kind: SandboxExceptionKind;
 
@@ -65,7 +68,7 @@ model SandboxException {
   remedy: string;
 }
 
-/** Isolation of an agent's sessions. In a cluster, it is that of the gateway with the least isolation. */
+/** Isolation of an agent's sessions. In a cluster, it has the least isolated state and the exceptions of all gateways. */
 model AgentSandbox {
   state: SandboxState;
 

@@ -19,4 +19,7 @@ enum AgentReportRules {
 
   /** A title that the agent reports in a session without a name becomes its name. It never replaces a name that a user has set. */
   `WS-REPORT-4`,
+
+  /** Only the gateway sets `code` and `host` of `agent.notice`. A notice of the agent has neither, even if the agent sends them. */
+  `WS-REPORT-5`,
 }

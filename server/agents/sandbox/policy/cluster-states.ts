@@ -1,5 +1,6 @@
 import type { AgentSandbox } from "../../../../generated/gateway/types.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
+import { EXCEPTIONS } from "./exceptions.ts";
 import type { SandboxPolicy } from "./sandbox-policy.ts";
 
 const CALL = "sandbox.states";
@@ -8,28 +9,27 @@ const ANSWER_MS = 1000;
 
 type States = ReturnType<SandboxPolicy["states"]>;
 
-/**
- * Returns a function that reads the state of each agent at the gateway with the least isolation, because a session may run at any of them.
- * Gateways that do not answer are left out.
- */
+/** Returns a function that reads the state of each agent at all gateways, because a session may run at any of them. */
 export function clusterStates(
   gateways: Pick<Gateways, "others" | "serve" | "call">,
   policy: Pick<SandboxPolicy, "states">,
 ): () => Promise<ReadonlyMap<string, AgentSandbox>> {
   gateways.serve(CALL, () => policy.states());
   return async () => {
-    const calls = gateways.others.map((peer) => gateways.call<States>(peer, CALL, {}, AbortSignal.timeout(ANSWER_MS)).catch(() => []));
     const states = new Map(policy.states());
+    const unknown: States = [...states.keys()].map((type) => [type, { state: "active", exceptions: [EXCEPTIONS.unknownGateway] }]);
+    const calls = gateways.others.map((peer) => gateways.call<States>(peer, CALL, {}, AbortSignal.timeout(ANSWER_MS)).catch(() => unknown));
     for (const [agentType, other] of (await Promise.all(calls)).flat()) {
       const known = states.get(agentType);
-      if (known !== undefined && opennessOf(other) > opennessOf(known)) states.set(agentType, fromOtherGateway(other));
+      if (known?.state === "active") states.set(agentType, other.state === "active" ? merged(known, other) : fromOtherGateway(other));
     }
     return states;
   };
 }
 
-function opennessOf({ state, exceptions }: AgentSandbox): number {
-  return state === "active" ? exceptions.length : Number.POSITIVE_INFINITY;
+function merged(known: AgentSandbox, other: AgentSandbox): AgentSandbox {
+  const further = other.exceptions.filter(({ cause }) => !known.exceptions.some((exception) => exception.cause === cause));
+  return { ...known, exceptions: [...known.exceptions, ...further] };
 }
 
 function fromOtherGateway(state: AgentSandbox): AgentSandbox {

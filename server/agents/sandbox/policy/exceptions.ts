@@ -22,7 +22,7 @@ export const EXEMPTIONS = {
   },
 } as const satisfies Record<string, Explanation>;
 
-/** Parts of the machine that a sandbox shares. */
+/** Reasons why sessions with a sandbox are not fully isolated. */
 export const EXCEPTIONS = {
   earlierNetwork: {
     kind: "network",
@@ -49,5 +49,15 @@ export const EXCEPTIONS = {
     kind: "shared_sign_in",
     cause: "Sessions of all tenants can read and replace the tokens of the sign-in that an operator has stored for the agent.",
     remedy: "Give tenants or people their own keys or sign-ins, and run: diminuendo agents sign-out AGENT",
+  },
+  exemptAgent: {
+    kind: "exempt_agent",
+    cause: "Another agent runs without a sandbox, so its sessions can read and change the data of all tenants.",
+    remedy: "Give that agent a sandbox, or remove it from AGENTS_FILE.",
+  },
+  unknownGateway: {
+    kind: "unknown_gateway",
+    cause: "A gateway of the cluster has not reported whether it starts sandboxes. It is unreachable, or has a version without them.",
+    remedy: "Upgrade all gateways, and check that they reach each other.",
   },
 } as const satisfies Record<string, SandboxException>;

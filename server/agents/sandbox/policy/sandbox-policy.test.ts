@@ -78,7 +78,10 @@ test("an entry runs without a sandbox if it says so or starts containers, unless
     [policyOf({}, undefined, containers), EXEMPTIONS.containers],
   ] as const) {
     expect(policy.isolationOf("coder")).toBeUndefined();
-    expect(exceptionsOf(policy)).toEqual([{ ...exemption, isExempt: true, agentTypes: ["coder"] }]);
+    expect(exceptionsOf(policy)).toMatchObject([
+      { cause: EXCEPTIONS.exemptAgent.cause, isExempt: false, agentTypes: ["coding-agent"] },
+      { ...exemption, isExempt: true, agentTypes: ["coder"] },
+    ]);
   }
   expect(policyOf({}, true, containers).isolationOf("coder")).toBeDefined();
   expect(policyOf({ SANDBOX: "required" }, undefined, containers).isolationOf("coder")).toBeDefined();
@@ -105,18 +108,25 @@ test("SANDBOX=off has a cause only outside of dev mode", () => {
   ]);
 });
 
-test("a cluster reports the gateway with the least isolation, and does not need all to answer", async () => {
-  const answers: Record<string, [string, AgentSandbox][]> = {
-    open: policyOf({}, undefined, { support: UNAVAILABLE }).states(),
-    closed: policyOf({}).states(),
-  };
+/** Returns the state in a cluster. @param others null for a gateway that does not answer */
+async function clusterState(own: SandboxPolicy, ...others: (SandboxPolicy | null)[]): Promise<AgentSandbox | undefined> {
   const gateways = {
-    others: ["away", "open", "closed"].map((id) => ({ id, address: "" })),
+    others: others.map((_, index) => ({ id: String(index), address: "" })),
     serve: () => undefined,
-    call: <Result>({ id }: { id: string }) => (id in answers ? Promise.resolve(answers[id] as Result) : Promise.reject(new Unreachable())),
+    call: async <Result>({ id }: { id: string }) => (others[Number(id)]?.states() as Result) ?? Promise.reject(new Unreachable()),
   };
-  const states = await clusterStates(gateways, policyOf({}))();
-  expect(states.get("coder")).toMatchObject({ state: "unavailable", cause: expect.stringMatching(/AppArmor.*some gateways/) });
+  return (await clusterStates(gateways, own)()).get("coder");
+}
+
+test("a cluster reports a gateway without sandboxes", async () => {
+  const state = await clusterState(policyOf({}), null, policyOf({}, undefined, { support: UNAVAILABLE }), policyOf({}));
+  expect(state).toMatchObject({ state: "unavailable", cause: expect.stringMatching(/AppArmor.*some gateways/), exceptions: [] });
+});
+
+test("a cluster reports each exception of any gateway once, and that a gateway does not answer", async () => {
+  const earlier = policyOf({ SANDBOX_HOSTS: "public" }, undefined, { hasEarlierData: true });
+  const { exceptions } = (await clusterState(policyOf({ SANDBOX_HOSTS: "host" }), earlier, null, earlier, null)) ?? {};
+  expect(exceptions).toEqual([EXCEPTIONS.chosenNetwork, EXCEPTIONS.homeFiles, EXCEPTIONS.unknownGateway]);
 });
 
 test.each([

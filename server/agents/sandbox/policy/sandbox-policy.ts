@@ -71,7 +71,8 @@ export class SandboxPolicy {
   /** Returns the state of each agent that starts programs on this machine, by agent type. */
   states(): [agentType: string, state: AgentSandbox][] {
     const agents = [...this.#options.catalogue.entries].filter(([, entry]) => startsPrograms(entry));
-    return agents.map(([agentType]) => [agentType, this.#stateOf(agentType)]);
+    const ofOthers = agents.some(([agentType]) => this.#exemptionOf(agentType) !== null) ? [EXCEPTIONS.exemptAgent] : [];
+    return agents.map(([agentType]) => [agentType, this.#stateOf(agentType, ofOthers)]);
   }
 
   /** Returns the names of the settings that have no effect because the machine cannot start a sandbox. */
@@ -82,28 +83,27 @@ export class SandboxPolicy {
     return [...config.changed, ...entries.map(([agentType]) => `"sandbox" of ${agentType}`)];
   }
 
-  #stateOf(agentType: string): AgentSandbox {
+  #stateOf(agentType: string, ofOthers: readonly SandboxException[]): AgentSandbox {
     const { config, devMode } = this.#options;
     const { failure } = this.support;
     if (config.mode === "off") return { state: "off", ...(devMode ? {} : OFF), exceptions: [] };
     if (failure !== null) return { state: "unavailable", cause: failure.cause, remedy: failure.remedy, exceptions: [] };
     const exemption = this.#exemptionOf(agentType);
     if (exemption !== null) return { state: "exempt", ...exemption, exceptions: [] };
-    return { state: "active", exceptions: [...this.#exceptionsOf(agentType), ...this.#homeExceptionsOf(agentType)] };
+    return { state: "active", exceptions: [...this.#exceptionsOf(agentType), ...ofOthers] };
   }
 
   #exceptionsOf(agentType: string): SandboxException[] {
     const { hosts } = this.#settingsOf(agentType);
-    const exceptions: SandboxException[] = hosts !== undefined && sharesNetwork(hosts) ? [EXCEPTIONS.chosenNetwork] : [];
-    if (!this.isEarlierInstallation) return exceptions;
-    return [...(hosts === undefined ? [EXCEPTIONS.earlierNetwork] : exceptions), EXCEPTIONS.homeFiles];
-  }
-
-  #homeExceptionsOf(agentType: string): SandboxException[] {
     const { config, catalogue, signedInAgents } = this.#options;
     const entry = catalogue.entries.get(agentType);
-    const sharesFolder = config.mode !== "required" && entry !== undefined && sharesNamedFolder(entry);
-    return [...(sharesFolder ? [EXCEPTIONS.agentFolder] : []), ...(signedInAgents().includes(agentType) ? [EXCEPTIONS.sharedSignIn] : [])];
+    return [
+      this.isEarlierInstallation && hosts === undefined && EXCEPTIONS.earlierNetwork,
+      sharesNetwork(hosts ?? []) && EXCEPTIONS.chosenNetwork,
+      this.isEarlierInstallation && EXCEPTIONS.homeFiles,
+      config.mode !== "required" && entry !== undefined && sharesNamedFolder(entry) && EXCEPTIONS.agentFolder,
+      signedInAgents().includes(agentType) && EXCEPTIONS.sharedSignIn,
+    ].filter((exception) => exception !== false);
   }
 
   #exemptionOf(agentType: string): Explanation | null {

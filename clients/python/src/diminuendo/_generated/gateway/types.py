@@ -663,15 +663,18 @@ SandboxExceptionKind: TypeAlias = Union[
     Literal["home_files"],
     Literal["agent_folder"],
     Literal["shared_sign_in"],
+    Literal["exempt_agent"],
+    Literal["unknown_gateway"],
 ]
 """Kind of an exception: `network` for the machine's network, `home_files` for sign-ins and `.npmrc` in the gateway's home folder,
 `agent_folder` for a folder that the agent's entry names in place of a home folder, `shared_sign_in` for a sign-in that is stored for all
-tenants. Later versions may add others.
+tenants, `exempt_agent` for another agent that runs without a sandbox, `unknown_gateway` for a gateway of the cluster that has not
+reported its state. Later versions may add others.
 """
 
 
 class SandboxException(TypedDict):
-    """A part of the gateway's machine that sandboxes share."""
+    """A reason why sessions with a sandbox are not fully isolated."""
 
     kind: SandboxExceptionKind
     cause: str
@@ -681,7 +684,7 @@ class SandboxException(TypedDict):
 
 
 class AgentSandbox(TypedDict):
-    """Isolation of an agent's sessions. In a cluster, it is that of the gateway with the least isolation."""
+    """Isolation of an agent's sessions. In a cluster, it has the least isolated state and the exceptions of all gateways."""
 
     state: SandboxState
     cause: NotRequired[str]
