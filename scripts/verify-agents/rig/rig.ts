@@ -3,6 +3,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type AgentSettings, DiminuendoClient, RestClient, type SettingValues } from "../../../clients/typescript/src/index.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
+import { REVEAL_PROGRAM } from "../../../server/agents/mcp/testing/reveal-server.ts";
 import { GatewayProcess } from "../../../server/test/fixtures/gateway-process.ts";
 import { API_KEY } from "../model/model-api.ts";
 import { ScriptedModel } from "../model/scripted-model.ts";
@@ -12,6 +13,8 @@ import { ScriptedSession } from "./scripted-session.ts";
 
 const WIRETAP = fileURLToPath(new URL("wiretap.ts", import.meta.url));
 const KEYS = { ANTHROPIC_API_KEY: API_KEY, OPENAI_API_KEY: API_KEY, GEMINI_API_KEY: API_KEY };
+/** A sandbox does not show the programs that members name, such as the MCP server of the checks. */
+const SANDBOXED = { SANDBOX: "required", SANDBOX_READ: REVEAL_PROGRAM.args.join(",") };
 /** Time limit of a call. Some wait for an agent to start, or for the gateway to restart, on a busy machine. */
 const CALL_LIMIT_MS = 150_000;
 
@@ -56,7 +59,7 @@ export class Rig {
     const setup = AGENTS[agent](model.url);
     const env = {
       ...KEYS,
-      SANDBOX: isSandboxed ? "required" : "off",
+      ...(isSandboxed ? SANDBOXED : { SANDBOX: "off" }),
       SHELL: "/bin/bash",
       HOME: join(folder, "home"),
       TMPDIR: join(folder, "tmp"),

@@ -4533,7 +4533,7 @@ export interface SandboxLimitExceeded {
   turnId: TurnId;
   /**
    * - `processes`: processes and threads.
-   * - `memory`: memory of the processes, and files in `/tmp` and `/dev/shm`.
+   * - `memory`: memory of the processes, and temporary files.
    * - `disk`: the session has written to a disk whose free space is below the reserve.
    */
   resource: "processes" | "memory" | "disk";

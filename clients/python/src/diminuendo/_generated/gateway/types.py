@@ -2779,7 +2779,7 @@ class SandboxLimitExceeded(TypedDict):
     turnId: TurnId
     resource: Literal["processes", "memory", "disk"]
     """- `processes`: processes and threads.
-    - `memory`: memory of the processes, and files in `/tmp` and `/dev/shm`.
+    - `memory`: memory of the processes, and temporary files.
     - `disk`: the session has written to a disk whose free space is below the reserve.
     """
     limit: Count
