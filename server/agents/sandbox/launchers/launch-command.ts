@@ -13,7 +13,7 @@ import { expandCommand } from "./command-words.ts";
 
 const RUNNER = fileURLToPath(new URL("../runner/runner.mjs", import.meta.url));
 /** The runner mostly copies bytes. These options save memory and threads. */
-const NODE_OPTIONS = ["--optimize-for-size", "--v8-pool-size=1", "--no-opt"];
+const NODE_OPTIONS = ["--max-semi-space-size=1", "--v8-pool-size=1"];
 /** Variables by which container engines find their configuration and their daemon. */
 const ENGINE_VARIABLES = [
   ...["XDG_RUNTIME_DIR", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "DBUS_SESSION_BUS_ADDRESS", "CONTAINERS_CONF", "CONTAINERS_STORAGE_CONF"],

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { performServerHandshake, type ServerHttp2Stream } from "node:http2";
-import { Duplex, PassThrough } from "node:stream";
+import { Duplex, PassThrough, Writable } from "node:stream";
 import { expect, onTestFinished, test } from "vitest";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import { RunnerClient } from "./runner-client.ts";
@@ -54,6 +54,14 @@ test("silence closes the connection, and so do bytes that are not HTTP/2", async
   const waiting = client.processes();
   stdout.write(Buffer.alloc(100_000, 0xff));
   await expect(waiting).rejects.toBeInstanceOf(AgentError);
+});
+
+test("the end of the runner's output closes the connection, also while its input cannot be closed", async () => {
+  const [stdin, stdout] = [new Writable({ write: (_chunk, _encoding, done) => done(), final: () => undefined }), new PassThrough()];
+  const connection = new RunnerConnection({ stdin, stdout });
+  stdout.end();
+  expect(await connection.closed).toContain("has exited");
+  expect(() => connection.request("/hello")).toThrow(AgentError);
 });
 
 test("a program ends although the runner lies about its exit, or does not kill it", async () => {

@@ -1,5 +1,5 @@
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, type IncomingHttpHeaders } from "node:http2";
-import { Duplex } from "node:stream";
+import { Duplex, finished, type Readable, type Writable } from "node:stream";
 import { parsedRecord } from "../../../core/util/parsed-json.ts";
 import { workGuard } from "../../../core/util/work-guard.ts";
 import type { RunningProcess } from "../../process/process-group.ts";
@@ -26,7 +26,7 @@ export class RunnerConnection {
 
   constructor({ stdin, stdout }: Pick<RunningProcess, "stdin" | "stdout">) {
     this.closed = this.#closing.promise;
-    const pipes = Duplex.from({ readable: stdout, writable: stdin }).on("error", () => this.close("its runner has exited"));
+    const pipes = joinPipes(stdin, stdout, () => this.close("its runner has exited"));
     this.#session = connect("http://runner", {
       createConnection: () => pipes,
       settings: { enablePush: false, initialWindowSize: STREAM_WINDOW },
@@ -92,6 +92,29 @@ export class RunnerConnection {
     }, ms / TIMEOUT_STEPS);
     return work.finally(() => clearInterval(timer));
   }
+}
+
+/**
+ * Joins two pipes to a stream that neither ends nor fails. Node.js would shut such a stream down, and throw an uncatchable assertion if
+ * HTTP/2 wrote to it meanwhile.
+ */
+function joinPipes(input: Writable, output: Readable, onEnd: () => void): Duplex {
+  const pipes = new Duplex({
+    read: () => void output.resume(),
+    // One write for a batch of frames, so that the runner wakes once.
+    writev: (batch, done) => void input.write(Buffer.concat(batch.map(({ chunk }) => chunk)), () => done()),
+    destroy(error, done) {
+      input.destroy();
+      output.destroy();
+      done(error);
+    },
+  });
+  output.on("data", (chunk: Buffer) => {
+    if (!pipes.push(chunk)) output.pause();
+  });
+  finished(output, { writable: false }, onEnd);
+  input.on("error", onEnd);
+  return pipes;
 }
 
 export function sandboxEnded(): AgentError {

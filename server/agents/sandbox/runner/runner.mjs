@@ -19,6 +19,8 @@ const CHECK_MS = 5;
 const CHECKS = 100;
 /** Maximum time in ms for which the exit of a program waits for the end of its output. */
 const OUTPUT_MS = 50;
+/** Time in ms after which the first program has usually started. */
+const STARTED_MS = 1_000;
 
 let sandboxId = "";
 /** @type {Map<string, Stream>} Streams for programs that have not started yet, by path. */
@@ -217,7 +219,13 @@ function ignore() {
   // The other side sees that the stream has closed.
 }
 
-const session = performServerHandshake(Duplex.from({ readable: process.stdin, writable: process.stdout }), {
+const connection = new Duplex({
+  read: () => process.stdin.resume(),
+  writev: (batch, done) => process.stdout.write(Buffer.concat(batch.map(({ chunk }) => chunk)), done),
+});
+process.stdin.on("data", (chunk) => connection.push(chunk) || process.stdin.pause());
+process.stdout.on("error", () => process.exit());
+const session = performServerHandshake(connection, {
   // The client is trusted.
   maxSessionMemory: 4096,
   streamResetBurst: 1e9,
@@ -231,6 +239,8 @@ session.on("stream", (stream, headers) => {
 });
 session.on("error", ignore).on("close", () => process.exit());
 process.stdin.on("end", () => process.exit());
+// These save memory. On the command line they would disable the compiled code of Node's own modules, and slow the start by half.
+setTimeout(() => process.getBuiltinModule("node:v8").setFlagsFromString("--optimize-for-size --no-opt"), STARTED_MS);
 // Signals that a command sends to all processes. SIGUSR1 would start the debugger.
 for (const signal of ["SIGHUP", "SIGINT", "SIGTERM", "SIGUSR1", "SIGUSR2"]) process.on(signal, ignore);
 // Not every launcher ends the other processes with this one.
