@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { AgentPage } from "../../generated/gateway/types.ts";
 import { findProgram } from "../agents/agent-problems.ts";
+import { isMachineRoot } from "../agents/sandbox/launchers/root-gateway.ts";
 import { readConfig } from "../core/config/environment.ts";
 import { Layout } from "../core/storage/layout.ts";
 import { GatewayProcess } from "../test/fixtures/gateway-process.ts";
@@ -48,7 +49,7 @@ test("an earlier installation keeps its network, gets sandboxes at the next turn
   expect(items.at(-1)?.sandbox).toMatchObject({ state: "active", exceptions: [{ kind: "network" }, { kind: "home_files" }] });
   expect(gateway.output.filter((line) => line.includes("sandboxes have an exception"))).toHaveLength(2);
   const findings = await checkSandbox(readConfig({ ...env, DATA_DIR: dataDir }));
-  expect(findings.map(({ status }) => status)).toEqual(["ok", "warning", "warning"]);
+  expect(findings.map(({ status }) => status)).toEqual(["ok", "warning", "warning", ...(isMachineRoot() ? ["warning"] : [])]);
 
   await writeFile(join(tools, "bwrap"), "#!/bin/sh\nexit 1\n");
   expect(await read(layout.journal, await (await TestClient.connect(gateway.url)).createSession("reader"))).toBe("turn_error");

@@ -1,6 +1,7 @@
 import { statfs } from "node:fs/promises";
 import type { AgentsFile } from "../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
+import { isMachineRoot, ROOT_RISK } from "../agents/sandbox/launchers/root-gateway.ts";
 import { sandboxConfigProblems } from "../agents/sandbox/policy/config-problems.ts";
 import { startsContainers } from "../agents/sandbox/policy/container-entries.ts";
 import { isEarlierInstallation, recordInstallation } from "../agents/sandbox/policy/earlier-installation.ts";
@@ -76,6 +77,7 @@ function report(policy: SandboxPolicy, { config, catalogue, log, metrics }: Core
   const { launcher, failure } = policy.support;
   if (launcher !== null) log.info({ launcher: launcher.kind, mode: config.sandbox.mode }, "sessions run in sandboxes");
   else if (failure !== null) log.warn({ ...failure, unenforced: policy.unenforcedSettings() }, "no sandbox is possible");
+  if (launcher?.kind === "bubblewrap" && isMachineRoot()) log.warn(ROOT_RISK, "programs in sandboxes have the file permissions of root");
   if (launcher === null && !config.devMode && catalogue.hasProcesses) {
     log.warn("agents run as the gateway's system user, and can read its environment and data");
   }

@@ -49,6 +49,7 @@ test("only the workspace, the home and temporary folders of limited size are wri
   );
   expect(tried.stdout).toBe("yyyynnnn");
   expect((await run("for f in /tmp /dev/shm; do head -c 2000000 /dev/zero > $f/large || printf full; done")).stdout).toBe("fullfull");
+  expect((await run("find /proc/sys/kernel/core_pattern /proc/sys/vm /proc/sys/fs/binfmt_misc -writable")).stdout).toBe("");
   expect((await run("id -u; grep CapBnd /proc/self/status")).stdout).toMatch(/^1000\nCapBnd:\s+0+\n$/);
 });
 

@@ -1,6 +1,7 @@
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
 import type { Isolation } from "../../process/isolation.ts";
 import type { MountStep } from "../mounts.ts";
+import { kernelProtection } from "./root-gateway.ts";
 
 /** Descriptor of the first input. */
 const FIRST_INPUT = 3;
@@ -19,7 +20,7 @@ export function bubblewrapArguments(
   steps: readonly MountStep[],
   program: readonly string[],
 ): BubblewrapArguments {
-  const options = [...NAMESPACES, ...(sharesNetwork ? ["--share-net"] : []), "--proc", "/proc", "--dev", "/dev"];
+  const options = [...NAMESPACES, ...(sharesNetwork ? ["--share-net"] : []), "--proc", "/proc", ...kernelProtection(), "--dev", "/dev"];
   for (const folder of ["/tmp", "/dev/shm"]) options.push("--perms", "1777", "--size", String(limits.memory), "--tmpfs", folder);
   const files: string[] = [];
   const readOnly = ["/dev", "/"];

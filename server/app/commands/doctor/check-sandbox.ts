@@ -1,4 +1,5 @@
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
+import { isMachineRoot, ROOT_RISK } from "../../../agents/sandbox/launchers/root-gateway.ts";
 import { isEarlierInstallation } from "../../../agents/sandbox/policy/earlier-installation.ts";
 import { OFF } from "../../../agents/sandbox/policy/exceptions.ts";
 import { exceptionsOf } from "../../../agents/sandbox/policy/group-exceptions.ts";
@@ -29,7 +30,9 @@ export async function checkSandbox(config: Config): Promise<Finding[]> {
     const subject = isExempt ? "No sandbox for" : "Exception for";
     return { check, status: "warning", message: `${subject} ${agentTypes.join(", ")}: ${cause}`, remedy };
   });
-  return [supportFinding(policy, config), ...exceptions];
+  const isRoot = support.launcher?.kind === "bubblewrap" && isMachineRoot();
+  const ofRoot: Finding[] = isRoot ? [{ check, status: "warning", message: ROOT_RISK.cause, remedy: ROOT_RISK.remedy }] : [];
+  return [supportFinding(policy, config), ...exceptions, ...ofRoot];
 }
 
 function supportFinding(policy: SandboxPolicy, { sandbox, devMode }: Config): Finding {
