@@ -2064,7 +2064,8 @@ function logAgentNotice(value: LogBody<AgentNotice>, head: string): string {
 }
 
 function logSandboxLimitExceeded(value: LogBody<SandboxLimitExceeded>, head: string): string {
-  let json = "{\"type\":\"sandbox.limit_exceeded\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"resource\":\"" + value.resource + "\",\"limit\":" + jsonNumber(value.limit) + ",\"killed\":\"" + value.killed + "\",\"setting\":" + JSON.stringify(value.setting) + ",\"message\":" + JSON.stringify(value.message);
+  let json = "{\"type\":\"sandbox.limit_exceeded\"" + head + ",\"resource\":\"" + value.resource + "\",\"limit\":" + jsonNumber(value.limit) + ",\"killed\":\"" + value.killed + "\",\"setting\":" + JSON.stringify(value.setting) + ",\"message\":" + JSON.stringify(value.message);
+  if (value.turnId !== undefined) json += ",\"turnId\":\"" + value.turnId + "\"";
   if (value.program !== undefined) json += ",\"program\":" + JSON.stringify(value.program);
   return json + "}";
 }

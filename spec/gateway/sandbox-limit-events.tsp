@@ -4,14 +4,16 @@ namespace Diminuendo;
 
 /**
  * The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
- * `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again. An event from outside of a turn is sent
- * in the next turn.
+ * `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.
  */
 @event
 @durable
 @chapter("Turns")
 model SandboxLimitExceeded {
-  ...TurnEvent<"sandbox.limit_exceeded">;
+  ...SessionEvent<"sandbox.limit_exceeded">;
+
+  /** The running turn. Absent if a program in the background has exceeded the limit between turns. */
+  turnId?: TurnId;
 
   /**
    * - `processes`: processes and threads.

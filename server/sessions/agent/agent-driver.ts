@@ -74,7 +74,10 @@ export interface AgentDriverOptions {
  */
 export class AgentDriver {
   readonly #options: AgentDriverOptions;
-  readonly #sandboxReports = new SandboxReports(() => this.#turn);
+  readonly #sandboxReports = new SandboxReports(
+    () => this.#turn,
+    (event) => this.#options.report({ kind: "limit_exceeded", event: this.#secrets.removeFrom(event) }),
+  );
   readonly #meter = new ProxyMeter({ pricing: () => this.#options.agent.entry?.pricing, needTurn: () => this.#needTurn() });
   /** Resolved when the running turn has to end soon, also if requests to a model are open. */
   #hurry = Promise.withResolvers<void>();

@@ -4,7 +4,10 @@ import { SandboxReports } from "./sandbox-reports.ts";
 
 test("each turn shows a rejected host once, and only the first five, including those from before it", () => {
   let shown: AgentEvent[] | undefined;
-  const reports = new SandboxReports(() => shown && { emit: (event) => void shown?.push(event) });
+  const reports = new SandboxReports(
+    () => shown && { emit: (event) => void shown?.push(event) },
+    () => expect.unreachable(),
+  );
   const reject = (hosts: string) => {
     for (const host of hosts) reports.report({ type: "agent.notice", severity: "warning", title: "", code: "HOST_NOT_PERMITTED", host });
   };
@@ -24,7 +27,10 @@ test("each turn shows a rejected host once, and only the first five, including t
 });
 
 test("a failed start names the host that was rejected, and the next start does not inherit it", () => {
-  const reports = new SandboxReports(() => undefined);
+  const reports = new SandboxReports(
+    () => undefined,
+    () => expect.unreachable(),
+  );
   const failure = { code: "AGENT_UNAVAILABLE", message: "x".repeat(500) } as const;
   reports.report({ type: "agent.notice", severity: "warning", title: "A.", description: "B.", code: "HOST_NOT_PERMITTED", host: "a" });
   expect(reports.explainStart(failure).message).toBe(`${"x".repeat(493)}… A. B.`);

@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AgentEvent, TurnOutput } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
+import type { ExceededLimit } from "../../agents/sandbox/limits/exceeded-limit.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { isRejectedHost, RejectedHosts } from "./rejected-hosts.ts";
 
@@ -9,15 +10,17 @@ const MAX_HELD = 20;
 /** Time in ms after a kill because of a limit in which a failure of the agent is attributed to it. */
 const CONSEQUENCE_MS = 10_000;
 
-/** Passes the events of a sandbox to the running turn. Holds the latest ones until the next turn if none is running. */
+/** Passes the events of a sandbox to the running turn. If none is running, reports exceeded limits at once, and holds the latest notices. */
 export class SandboxReports {
   readonly #turn: () => Pick<TurnOutput, "emit"> | undefined;
+  readonly #reportLimit: (event: ExceededLimit) => void;
   #held: AgentEvent[] = [];
   #hosts = { running: new RejectedHosts(), next: new RejectedHosts() };
   #lastKill: { readonly message: string; readonly at: number } | undefined;
 
-  constructor(turn: () => Pick<TurnOutput, "emit"> | undefined) {
+  constructor(turn: () => Pick<TurnOutput, "emit"> | undefined, reportLimit: (event: ExceededLimit) => void) {
     this.#turn = turn;
+    this.#reportLimit = reportLimit;
   }
 
   report(given: AgentEvent): void {
@@ -26,8 +29,9 @@ export class SandboxReports {
     const turn = this.#turn();
     const event = this.#hosts[turn === undefined ? "next" : "running"].filter(given);
     if (event === null) return;
-    if (turn === undefined) this.#held = [...this.#held, event].slice(-MAX_HELD);
-    else turn.emit(event);
+    if (turn !== undefined) turn.emit(event);
+    else if (event.type === "sandbox.limit_exceeded") this.#reportLimit(event);
+    else this.#held = [...this.#held, event].slice(-MAX_HELD);
   }
 
   /** Passes the held events on. Call it when a turn has started. */

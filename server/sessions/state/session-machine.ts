@@ -55,7 +55,9 @@ export type Input =
   | ({ readonly kind: "activation_failed" } & TurnFailure)
   /** Output of the agent in a turn. */
   | { readonly kind: "update"; readonly event: TurnEventBody }
-  /** Events of a sandbox that no turn had received when its agent ended. */
+  /** The sandbox has exceeded a limit while the agent had no prompt. */
+  | { readonly kind: "limit_exceeded"; readonly event: Extract<AgentEvent, { type: "sandbox.limit_exceeded" }> }
+  /** Notices of a sandbox that no turn had received when its agent ended. */
   | { readonly kind: "held"; readonly events: readonly AgentEvent[] }
   /** The agent reported its settings. */
   | ({ readonly kind: "settings" } & SettingsReport)
@@ -136,6 +138,9 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       break;
     case "update":
       update(builder, input.event);
+      break;
+    case "limit_exceeded":
+      if (!isDown(state)) builder.emit({ ...input.event, ...(state.active === null ? {} : { turnId: state.active.turn.turnId }) });
       break;
     case "held":
       builder.set({ heldEvents: input.events });

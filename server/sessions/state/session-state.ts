@@ -27,7 +27,7 @@ export const SYSTEM_USER = "system";
 export type OpenRequest = LogBody<QuestionRequested> | LogBody<PermissionRequested>;
 
 /** An event of a turn, as in the log. */
-export type TurnEventBody = Extract<DurableEventBody, { turnId: string }>;
+export type TurnEventBody = Extract<DurableEventBody, { turnId: string } | { type: "sandbox.limit_exceeded" }> & { turnId: string };
 
 /** Reason for closing a session. */
 export type ClosingReason = "archived" | "deleted" | "rewound" | "shutdown" | "suspended";
@@ -78,7 +78,7 @@ export interface SessionState {
   /** Latest settings reported by the agent; null if there were none since the session was loaded. */
   readonly settings: AgentSettings | null;
   readonly commands: readonly AgentCommand[];
-  /** Events of the sandbox of an agent that has exited, which wait for the next turn. */
+  /** Notices of the sandbox of an agent that has exited, which wait for the next turn. */
   readonly heldEvents: readonly AgentEvent[];
 }
 

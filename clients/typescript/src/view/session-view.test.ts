@@ -35,6 +35,12 @@ test("text is one item until something else comes between, or the agent begins a
   expect(items[1]).toMatchObject({ event: { content: "Hurry", userId: "eve" } });
 });
 
+test("a limit that is exceeded between turns is a note of the latest turn", () => {
+  const exceeded = { type: "sandbox.limit_exceeded", resource: "memory", limit: 1, killed: "sandbox", setting: "S", message: "M" } as const;
+  const view = advance(viewOf(STARTED, DONE), [{ ...exceeded, sessionId: SESSION_ID, seq: 3, ts: 0 }]);
+  expect(view).toMatchObject({ activeTurn: null, turns: [{ items: [{ type: "note", event: exceeded }] }] });
+});
+
 test("a tool call has everything that its events and its permission request said", () => {
   const diff = { type: "diff", path: "a.ts", oldText: null, newText: "a" } as const;
   const [item, ...others] = itemsOf(

@@ -127,9 +127,11 @@ export class ViewDraft {
         break;
     }
     const change = turnChangeOf(event);
-    if (event.turnId === undefined || change === null) return;
+    // A limit that is exceeded between turns is shown at the end of the latest one.
+    const turnId = event.turnId ?? (event.type === "sandbox.limit_exceeded" ? this.#latestTurnId : undefined);
+    if (turnId === undefined || change === null) return;
     this.#hasNewRequests ||= (change.start ?? change.end) !== undefined || change.items?.some(({ type }) => type === "request") === true;
-    this.#turn(event.turnId, event.type === "turn_started").merge(change);
+    this.#turn(turnId, event.type === "turn_started").merge(change);
   }
 
   /** Adds the later part of the same session. */
@@ -187,6 +189,11 @@ export class ViewDraft {
 
   #hasStarted(turnId: string): boolean {
     return this.#draft?.id === turnId || (this.#turns ?? this.#view.turns).some(({ id }) => id === turnId);
+  }
+
+  get #latestTurnId(): string | undefined {
+    this.#closeTurn();
+    return this.#allTurns.at(-1)?.id;
   }
 
   get #allTurns(): TurnView[] {

@@ -29,16 +29,17 @@ test("a greedy session is stopped with an event and works again, and another ten
   const failed = await greedy.run(`run ${FILL}; sleep 60`);
   expect(failed).toMatchObject({ code: "AGENT_FAILED", message: expect.stringMatching(/memory limit of 200 MiB.*SANDBOX_MEMORY/) });
 
-  // Between turns, the event waits for the next one.
+  // Between turns, the event is logged at once.
   const waiting = `until [ -e go ]; do sleep 0.05; done; ${FILL}`;
   const started = await greedy.run(`run setsid sh -c 'touch /tmp/up; ${waiting}' >/dev/null 2>&1 & until [ -e /tmp/up ]; do :; done; pwd`);
   expect(started.type).toBe("turn_complete");
   const { data: workspace } = await greedy.client.next("terminal.stream", ({ turnId }) => turnId === started.turnId);
   await writeFile(join(workspace.trim(), "go"), "");
   await greedy.client.next("session_state", ({ status, seq }) => status === "error" && seq > started.seq);
-  const next = await greedy.run("say again");
-  expect(next).toMatchObject({ type: "turn_complete", finalText: "again" });
-  expect(greedy.limits().slice(1)).toMatchObject([failed, next].map(({ turnId }) => ({ turnId, resource: "memory", killed: "sandbox" })));
+  const killed = { resource: "memory", killed: "sandbox" };
+  expect(greedy.limits().slice(1)).toMatchObject([{ ...killed, turnId: failed.turnId }, killed]);
+  expect(greedy.limits()[2]).not.toHaveProperty("turnId");
+  expect(await greedy.run("say again")).toMatchObject({ type: "turn_complete", finalText: "again" });
 
   await other.run("run ls /tmp/kept");
   expect(await other.client.next("terminal.stream")).toMatchObject({ data: "/tmp/kept\n" });

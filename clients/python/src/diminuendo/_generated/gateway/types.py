@@ -2767,8 +2767,7 @@ class SandboxRemoved(TypedDict):
 
 class SandboxLimitExceeded(TypedDict):
     """The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
-    `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again. An event from outside of a turn is sent
-    in the next turn.
+    `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.
     """
 
     type: Literal["sandbox.limit_exceeded"]
@@ -2776,7 +2775,8 @@ class SandboxLimitExceeded(TypedDict):
     seq: Seq
     ts: UnixMillis
     """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
+    turnId: NotRequired[TurnId]
+    """The running turn. Absent if a program in the background has exceeded the limit between turns."""
     resource: Literal["processes", "memory", "disk"]
     """- `processes`: processes and threads.
     - `memory`: memory of the processes, and temporary files.
