@@ -10,7 +10,7 @@ import type { WatchedSandbox } from "./watched-sandbox.ts";
 
 const SAMPLE_BUDGET = new TimeBudget(1_000);
 const SEARCH_BUDGET = new TimeBudget(30_000);
-/** Age in ms up to which a deleted file is attributed to the writers that were found. */
+/** Time in ms after its last change in which a deleted file is attributed to the writers that were found. */
 const RECENT_MS = 60_000;
 const NOBODY = { name: "", pids: [] };
 
@@ -66,13 +66,13 @@ export class DiskCheck implements LimitCheck {
 
   /** Takes a sample of the processes' counters, and kills those that keep writing. */
   async #sample(free: Space, now: number): Promise<void> {
-    const { tree, writers } = await this.#sampling.run(async () => {
+    const { tree, writers, holders } = await this.#sampling.run(async () => {
       const tree = await this.#sandbox.tree();
-      return { tree, writers: this.#account.add(free, sampleOf(tree), now) };
+      const writers = this.#account.add(free, sampleOf(tree), now);
+      return { tree, writers, holders: writers.size === 0 ? [] : await holdersOfDeletedFiles(tree, this.disk.device, now - RECENT_MS) };
     });
     if (this.#account.isCharged) limitWatcher.hurry();
-    if (writers.size > 0)
-      await this.#stop(this.#sandbox.offender(tree, writers), holdersOfDeletedFiles(tree, this.disk.device, now - RECENT_MS));
+    if (writers.size > 0) await this.#stop(this.#sandbox.offender(tree, writers), holders);
   }
 
   /** Looks for new files of the session that explain a fall of the free space. */
@@ -83,7 +83,7 @@ export class DiskCheck implements LimitCheck {
     const { isGrown, tree, holders } = await this.#searching.run(async () => {
       const isGrown = await hasGrown(this.#folders, fall.since);
       const tree = await this.#sandbox.tree();
-      return { isGrown, tree, holders: holdersOfDeletedFiles(tree, this.disk.device, fall.since) };
+      return { isGrown, tree, holders: await holdersOfDeletedFiles(tree, this.disk.device, fall.since) };
     });
     if (stops !== this.#stops || !(isGrown || holders.length > 0)) return;
     const suspect = isGrown ? tree.find(({ pid }) => pid === fall.suspect) : undefined;

@@ -1,6 +1,7 @@
 import type { Stats } from "node:fs";
 import { lstat, opendir, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
+import { setImmediate as nextTick } from "node:timers/promises";
 import { OpenFolder } from "../../../core/util/open-folder.ts";
 import { statFields } from "../../process/process-table.ts";
 import { ALLOWANCE, type ProcessCounters, reaches, type Sample, type Space, TICK_ACTIVITY } from "./disk-account.ts";
@@ -49,28 +50,34 @@ export function sampleOf(tree: readonly TreeProcess[]): Sample {
   return sample;
 }
 
-/** Returns the processes that keep more than the allowance in deleted files of a device, which were created since a time. */
-export function holdersOfDeletedFiles(tree: readonly TreeProcess[], device: number, since: number): TreeProcess[] {
-  return tree.filter(({ path }) => {
-    const files = unlinkedFiles(path, "/").filter((file) => file.dev === device && isCreatedSince(file, since));
-    return files.reduce((sum, { blocks }) => sum + blocks * 512, 0) >= ALLOWANCE.bytes;
-  });
+/** Returns the processes that keep more than the allowance in deleted files of a device, which have changed since a time. */
+export async function holdersOfDeletedFiles(tree: readonly TreeProcess[], device: number, since: number): Promise<TreeProcess[]> {
+  const holders: TreeProcess[] = [];
+  for (const process of tree) {
+    const files = unlinkedFiles(process.path, "/").filter((file) => file.dev === device && file.ctimeMs >= since - CLOCK_LAG_MS);
+    if (files.reduce((sum, { blocks }) => sum + blocks * 512, 0) >= ALLOWANCE.bytes) holders.push(process);
+    // All descriptors of a sandbox can take seconds.
+    await nextTick();
+  }
+  return holders;
 }
 
 /** Returns whether more than the allowance was created in folders since a time. Follows no links, and reads no file. */
 export async function hasGrown(folders: readonly string[], since: number): Promise<boolean> {
   const created = { bytes: 0, inodes: 0 };
-  const pending = [...folders];
+  // The entries of a folder share its path, which can have 4 KiB.
+  const pending = folders.map((path): [parent: string, name: string] => [path, ""]);
   let entries = 0;
-  for (const path of pending) {
+  for (const [parent, name] of pending) {
+    const path = join(parent, name);
     let folder: OpenFolder | undefined;
     try {
       folder = await OpenFolder.openUnlessLink(path);
       // A link has taken the place of a folder above it.
-      if (folder.path !== path && !folders.includes(path)) continue;
+      if (folder.path !== path && name !== "") continue;
       const hasChanged = (await stat(folder.location)).ctimeMs >= since - CLOCK_LAG_MS;
       for await (const entry of await opendir(folder.location, { bufferSize: 512 })) {
-        if (entry.isDirectory()) pending.push(join(folder.path, entry.name));
+        if (entry.isDirectory()) pending.push([folder.path, entry.name]);
         const stats = hasChanged ? await lstat(folder.entry(entry.name)).catch(() => null) : null;
         if (stats !== null && isCreatedSince(stats, since)) {
           created.bytes += stats.blocks * 512;

@@ -72,7 +72,7 @@ test("the whole sandbox is killed if killing the offender does not help", async 
 test("below the reserve a writer is killed, also of a deleted file, while another session writes a little, reads and deletes", async () => {
   const [greedy, other] = await Promise.all([limited({ diskReserve: WHOLE_DISK }), limited({ diskReserve: WHOLE_DISK })]);
   await other.start("while echo line >>log; do sleep 0.1; done");
-  const writer = await greedy.start("exec 3>big; rm big; for i in $(seq 100); do head -c 3M /dev/zero >&3; sleep 0.05; done");
+  const writer = await greedy.start("exec 3>big; rm big; for i in $(seq 100); do head -c 3M /dev/zero >&3; sleep 0.05; done; sleep 60");
   expect(await writer.ended).toMatchObject({ signal: "SIGKILL" });
   expect(greedy.events).toMatchObject([{ resource: "disk", killed: "program", setting: "SANDBOX_DISK_RESERVE" }]);
   expect((await other.run("head -n 1 log; rm log")).stdout).toBe("line\n");

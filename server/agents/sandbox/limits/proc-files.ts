@@ -1,9 +1,11 @@
-import { readdirSync, readFileSync, readlinkSync, type Stats, statSync } from "node:fs";
+import { closeSync, opendirSync, openSync, readlinkSync, readSync, type Stats, statSync } from "node:fs";
 
 /* These reads are synchronous: the kernel answers them from memory, and the thread pool would cost several times as much. */
 
 /** Maximum number of descriptors that are examined in a process. */
 const MAX_DESCRIPTORS = 1024;
+/** Receives a file. Its size bounds each read, because a program controls the length of some files, such as its list of mounts. */
+const BUFFER = Buffer.allocUnsafeSlow(1024 ** 2);
 
 /** Returns the result of a read, or the fallback if the process has exited or denies it. */
 export function orElse<T>(read: () => T, fallback: T): T {
@@ -14,14 +16,34 @@ export function orElse<T>(read: () => T, fallback: T): T {
   }
 }
 
-/** Returns the text of a file below `/proc`; empty if it cannot be read. */
+/** Returns the first MiB of a file below `/proc`; empty if it cannot be read. */
 export function readProc(path: string): string {
-  return orElse(() => readFileSync(`/proc/${path}`, "utf8"), "");
+  return orElse(() => {
+    const descriptor = openSync(`/proc/${path}`, "r");
+    try {
+      for (let length = 0; ; ) {
+        const count = readSync(descriptor, BUFFER, length, BUFFER.length - length, null);
+        if (count === 0) return BUFFER.toString("utf8", 0, length);
+        length += count;
+      }
+    } finally {
+      closeSync(descriptor);
+    }
+  }, "");
 }
 
-/** Returns the names in a folder below `/proc`; none if it cannot be read. */
-export function listProc(path: string): string[] {
-  return orElse(() => readdirSync(`/proc/${path}`), []);
+/** Returns the first names in a folder below `/proc`; none if it cannot be read. */
+export function listProc(path: string, maxNames = Number.POSITIVE_INFINITY): string[] {
+  return orElse(() => {
+    const folder = opendirSync(`/proc/${path}`);
+    try {
+      const names: string[] = [];
+      for (let entry = folder.readSync(); entry !== null && names.length < maxNames; entry = folder.readSync()) names.push(entry.name);
+      return names;
+    } finally {
+      folder.closeSync();
+    }
+  }, []);
 }
 
 /** Returns the number that follows a name at the start of a line other than the first; undefined if there is no such line. */
@@ -37,8 +59,7 @@ export function bytesIn(text: string, ...names: string[]): number {
 
 /** Returns the open files of a process that no folder lists, and whose former path has a prefix. */
 export function unlinkedFiles(path: string, prefix: string): Stats[] {
-  return listProc(`${path}/fd`)
-    .slice(0, MAX_DESCRIPTORS)
+  return listProc(`${path}/fd`, MAX_DESCRIPTORS)
     .flatMap((name) =>
       orElse(() => {
         const link = `/proc/${path}/fd/${name}`;

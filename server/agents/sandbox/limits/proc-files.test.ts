@@ -1,0 +1,13 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { listProc, readProc } from "./proc-files.ts";
+
+test.runIf(process.platform === "linux")("files and folders whose size a program controls are read up to a bound", async () => {
+  const folder = await temporaryFolder();
+  await writeFile(join(folder, "long"), "x".repeat(2 ** 21));
+  expect(readProc(`self/root${folder}/long`)).toHaveLength(2 ** 20);
+  expect(readProc(`self/root${folder}/missing`)).toBe("");
+  expect(listProc("self/fd", 2)).toEqual(["0", "1"]);
+});
