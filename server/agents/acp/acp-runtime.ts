@@ -8,10 +8,10 @@ import type { McpFailure } from "../mcp/mcp-failure.ts";
 import { probeServers } from "../mcp/probe-servers.ts";
 import { serversOf } from "../mcp/session-servers.ts";
 import { modelKeyNames } from "../personal-credential-names.ts";
-import { NoSandbox } from "../process/no-sandbox.ts";
 import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
 import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime } from "../runtime/agent-runtime.ts";
 import type { SignInContext } from "../runtime/sign-in-context.ts";
+import { createSandbox } from "../sandbox/create-sandbox.ts";
 import { serverFetch } from "../sandbox/network/server-fetch.ts";
 import { AcpInstance } from "./acp-instance.ts";
 import { copiesOf, readStoredSession } from "./agent-memory.ts";
@@ -90,12 +90,9 @@ export class AcpRuntime implements AgentRuntime {
     if (context.provisions.home !== undefined || context.provisions.isolation !== undefined) return;
     const copies = { ...copiesOf(await readStoredSession(context.memory)), session: { id: context.sessionId, isDeleted: true } };
     if (copies.ids.length === 0 || instance.known?.checkEnv !== undefined) return;
-    await this.deleteCopies(copies, {
-      ...context,
-      sandbox: new NoSandbox(),
-      workspace: tmpdir(),
-      signal: AbortSignal.timeout(LIMITS.agentStartTimeout),
-    });
+    const outlasting = { ...context, workspace: tmpdir(), signal: AbortSignal.timeout(LIMITS.agentStartTimeout) };
+    const sandbox = createSandbox({ ...outlasting, entry: this.#entry, report: () => undefined });
+    await this.deleteCopies(copies, { ...outlasting, sandbox }).finally(() => sandbox.close());
   }
 
   /** Returns the environment of the agent's program. */

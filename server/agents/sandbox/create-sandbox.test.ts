@@ -1,0 +1,13 @@
+import { globSync, readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+
+const SOURCES = globSync("server/**/*.ts", { exclude: ["**/*test.ts", "**/testing/**", "server/test/**"] });
+const filesWith = (text: string) => SOURCES.filter((path) => readFileSync(path, "utf8").includes(text)).sort();
+
+test("only createSandbox decides that programs run without a sandbox", () => {
+  expect(filesWith("new NoSandbox(")).toEqual(["server/agents/sandbox/create-sandbox.ts"]);
+  expect(filesWith("ProcessGroup.start(")).toEqual([
+    "server/agents/process/no-sandbox.ts",
+    "server/agents/sandbox/launchers/launched-runner.ts",
+  ]);
+});
