@@ -5364,8 +5364,7 @@ export interface SandboxInit {
 
 /**
  * The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
- * `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again. An event from outside of a turn is sent
- * in the next turn.
+ * `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.
  */
 export interface SandboxLimitExceeded {
   type: "sandbox.limit_exceeded";
@@ -5373,7 +5372,8 @@ export interface SandboxLimitExceeded {
   seq: Seq;
   /** Time of the event, in Unix milliseconds. */
   ts: UnixMillis;
-  turnId: TurnId;
+  /** The running turn. Absent if a program in the background has exceeded the limit between turns. */
+  turnId?: TurnId;
   /**
    * - `processes`: processes and threads.
    * - `memory`: memory of the processes, and temporary files.
