@@ -33,6 +33,11 @@ export class RunnerStream extends Duplex {
     else done();
   }
 
+  /** HTTP writes a chunk in several parts. Each would wait for the one before it, and wake the runner and the program. */
+  override _writev(parts: { chunk: Buffer }[], done: () => void): void {
+    this._write(Buffer.concat(parts.map(({ chunk }) => chunk)), "buffer", done);
+  }
+
   override _final(done: () => void): void {
     this.#stream.end(() => done());
   }
