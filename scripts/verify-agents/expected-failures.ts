@@ -15,6 +15,8 @@ export interface ExpectedFailure {
   /** Matches the failure, so that the entry hides no other fault. */
   readonly failure: RegExp;
   readonly cause: string;
+  /** Whether the check passes in a sandbox. */
+  readonly isWithoutSandbox?: boolean;
 }
 
 /** Known faults. Remove an entry together with its cause: a listed check that passes fails the run. */
@@ -44,7 +46,19 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     failure: /no call of the sub-agent/,
     cause: "The agent reports only the call that starts a sub-agent, and its result.",
   },
+  {
+    check: "counts the tokens of every request",
+    agents: ["opencode"],
+    failure: /counts 1000 of 3000/,
+    cause: "OpenCode reports only the tokens of a turn's last request, once at its end. The cost that it reports covers all requests.",
+    isWithoutSandbox: true,
+  },
 ];
+
+/** Returns the faults that a run is expected to show. */
+export function expectedFailures(isSandboxed: boolean): ExpectedFailure[] {
+  return EXPECTED_FAILURES.filter(({ isWithoutSandbox }) => !(isSandboxed && isWithoutSandbox));
+}
 
 /** A result, compared with the expected failures. */
 export interface Outcome {

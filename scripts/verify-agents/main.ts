@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import { type CheckResult, type Outcome, outcomeOf } from "./expected-failures.ts";
+import { type CheckResult, expectedFailures, type Outcome, outcomeOf } from "./expected-failures.ts";
 import { installLlama } from "./llama/install.ts";
 import { type Options, parseOptions, USAGE } from "./options.ts";
 import { isolationProblem, spawnIsolated } from "./rig/isolation.ts";
@@ -40,7 +40,7 @@ function readOptions(): Options {
 }
 
 function report(target: Target, result: CheckResult): void {
-  const { status, detail } = outcomeOf(target, result);
+  const { status, detail } = outcomeOf(target, result, expectedFailures(options.isSandboxed));
   outcomes.set(`${target}: ${result.check}`, { status, detail });
   counts[status]++;
   console.log(`${status.padEnd(8)} ${target}: ${result.check} (${result.seconds} s)`);

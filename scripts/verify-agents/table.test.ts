@@ -1,10 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { EXPECTED_FAILURES } from "./expected-failures.ts";
+import { expectedFailures } from "./expected-failures.ts";
 import { PAGE, type Results, withTable } from "./table.ts";
 
 const asExpected: Results = (target, check) => {
-  const known = EXPECTED_FAILURES.find((entry) => entry.check === check && entry.agents.some((agent) => agent === target));
+  const known = expectedFailures(true).find((entry) => entry.check === check && entry.agents.some((agent) => agent === target));
   return known === undefined ? { status: "ok", detail: null } : { status: "expected", detail: known.cause };
 };
 
