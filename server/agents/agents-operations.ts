@@ -1,5 +1,5 @@
 import type * as rest from "../../generated/gateway/operations.ts";
-import type { Agent, AgentCheck, AgentSandbox, AgentSettings } from "../../generated/gateway/types.ts";
+import type { Agent, AgentCheck, AgentConfig, AgentSandbox, AgentSettings } from "../../generated/gateway/types.ts";
 import type { Membership } from "../core/request/membership.ts";
 import { listed, pageByKey } from "../core/request/paging.ts";
 import type { AgentCatalogue } from "./catalogue.ts";
@@ -20,6 +20,8 @@ export interface AgentsOperationsOptions {
   readonly sandboxes: () => Promise<ReadonlyMap<string, AgentSandbox>>;
   /** Returns null if the member has no key or sign-in for an agent. */
   readonly personalKeys: (caller: Membership, agentType: string) => Promise<PersonalKeys | null>;
+  /** Whether an agent uses a sign-in of the operator in place of its key. */
+  readonly prefersSignIn: (agentType: string, entry: AgentConfig) => Promise<boolean>;
   /** Whether the tenant has stored a credential, or the member has something that replaces it for an agent. */
   readonly hasCredential: (caller: Membership, agentType: string, name: string) => Promise<boolean>;
 }
@@ -51,11 +53,13 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
   }
 
   async #withMetering(agent: Agent, caller: Membership): Promise<Agent> {
-    const { catalogue, personalKeys } = this.#options;
+    const { catalogue, personalKeys, prefersSignIn } = this.#options;
     const entry = catalogue.entries.get(agent.agentType);
     if (entry?.runtime !== "acp") return agent;
-    const isSandboxed = agent.sandbox?.state === "active";
-    return { ...agent, meteredByProxy: isSandboxed && hasProxiedKey(entry, process.env, await personalKeys(caller, agent.agentType)) };
+    if (agent.sandbox?.state !== "active") return { ...agent, meteredByProxy: false };
+    const personal = await personalKeys(caller, agent.agentType);
+    const usesSignIn = personal === null && (await prefersSignIn(agent.agentType, entry));
+    return { ...agent, meteredByProxy: !usesSignIn && hasProxiedKey(entry, process.env, personal) };
   }
 
   async #withProblem(agent: Agent, caller: Membership): Promise<Agent> {

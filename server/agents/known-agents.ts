@@ -76,6 +76,10 @@ export interface KnownAgent {
   readonly keyProviders?: readonly KeyProvider[];
   /** Its way to the key proxy, if it ignores the providers' usual variables for a base URL. */
   readonly providerConfig?: ProviderConfig;
+  /** File in the home folder with environment variables. Those in a `field` of JSON override its environment; others are defaults. */
+  readonly variablesFile?: { readonly path: string; readonly field?: string };
+  /** File with a sign-in that it uses in place of a key. */
+  readonly preferredSignIn?: string;
   readonly home: HomeFacts;
 }
 
@@ -107,8 +111,14 @@ export interface ProviderConfig {
   readonly variable: string;
   /** Those files in the home folder, as JSON or TOML. */
   readonly files: readonly string[];
-  /** File with a sign-in that it uses in place of a key. The variable is not set then. */
-  readonly preferredSignIn?: string;
+  /** Environment variable with the path of a further file. */
+  readonly fileVariable?: string;
+  /** Setting that starts with the ID of the default provider, and the location of that provider's settings, with the ID in second place. */
+  readonly selection: { readonly field: string; readonly table: readonly string[] };
+  /** Whether the setting `profile` selects one of the `profiles`, which overrides the other settings. */
+  readonly hasProfiles?: boolean;
+  /** Setting with which a provider receives the key that the agent has stored. */
+  readonly storedKeyFlag?: string;
   readonly providers: {
     readonly [Name in KeyProvider]?: {
       /** Location of the provider's base URL. */
@@ -151,12 +161,15 @@ export interface ForkFacts {
   readonly sharedHistoryMessage?: string;
 }
 
+const OPENCODE_FILES = ["config.json", "opencode.json", "opencode.jsonc"].map((name) => `.config/opencode/${name}`);
+
 const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["claude", "claude-code", "claude-code-acp", "claude-agent-acp"],
     optionalHosts: ["http-intake.logs.us5.datadoghq.com", "browser-intake-us5-datadoghq.com", "cdn.growthbook.io"],
     skillsFolder: ".claude/skills",
     keyProviders: ["anthropic"],
+    variablesFile: { path: ".claude/settings.json", field: "env" },
     subagentCapabilities: { _meta: { "subagent-transcript": true } },
     commandVariable: "CLAUDE_CODE_CHILD_SESSION",
     sessionMeta: {
@@ -194,10 +207,13 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     optionalHosts: ["ab.chatgpt.com"],
     skillsFolder: ".agents/skills",
     keyProviders: ["openai"],
+    preferredSignIn: ".codex/auth.json",
     providerConfig: {
       variable: "CODEX_CONFIG",
       files: [".codex/config.toml"],
-      preferredSignIn: ".codex/auth.json",
+      selection: { field: "model_provider", table: ["model_providers", "ID"] },
+      hasProfiles: true,
+      storedKeyFlag: "requires_openai_auth",
       providers: {
         openai: {
           urlPath: ["openai_base_url"],
@@ -235,7 +251,9 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     skillsFolder: ".opencode/skills",
     providerConfig: {
       variable: "OPENCODE_CONFIG_CONTENT",
-      files: [".config/opencode/opencode.json", ".config/opencode/opencode.jsonc"],
+      files: OPENCODE_FILES,
+      fileVariable: "OPENCODE_CONFIG",
+      selection: { field: "model", table: ["provider", "ID", "options"] },
       providers: { anthropic: openCodeProvider("anthropic"), openai: openCodeProvider("openai"), gemini: openCodeProvider("google") },
     },
     // Its only method reports success without signing in.
@@ -250,7 +268,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       variableFolder: ".local/share",
       keyVariables: ["OPENCODE_API_KEY", "OPENROUTER_API_KEY"],
       signIn: [".local/share/opencode/auth.json"],
-      settings: [".config/opencode/opencode.json", ".config/opencode/opencode.jsonc", ".config/opencode/AGENTS.md"],
+      settings: [...OPENCODE_FILES, ".config/opencode/AGENTS.md"],
       data: [".local/share/opencode"],
     },
   },
@@ -259,6 +277,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     optionalHosts: ["play.googleapis.com"],
     skillsFolder: ".gemini/skills",
     keyProviders: ["gemini", "vertex"],
+    variablesFile: { path: ".gemini/.env" },
+    preferredSignIn: ".gemini/oauth_creds.json",
     mcpEnvironment: { GEMINI_CLI_TRUST_WORKSPACE: "true" },
     signIn: {
       methods: ["oauth-personal"],
@@ -295,19 +315,18 @@ function openCodeProvider(id: string): NonNullable<ProviderConfig["providers"][K
   };
 }
 
-/** Returns the `providerConfig` of an entry's program. An unknown program gets all of them, because it may be a wrapper. Pure. */
-export function providerConfigsOf(entry: AgentConfig): ProviderConfig[] {
+/** Returns the agents that an entry may run: all known ones if its program is unknown, because it may wrap one. Pure. */
+export function possibleAgentsOf(entry: AgentConfig | undefined): readonly KnownAgent[] {
+  if (entry?.runtime !== "acp") return [];
   const known = knownAgentOf(entry);
-  return (known === undefined ? KNOWN_AGENTS : [known]).flatMap(({ providerConfig }) => providerConfig ?? []);
+  return known === undefined ? KNOWN_AGENTS : [known];
 }
 
 export const KNOWN_HOMES: readonly HomeFacts[] = KNOWN_AGENTS.map(({ home }) => home);
 
-/** Returns the files that the program of an entry may use: those of all known agents if it is unknown, because it may wrap one. Pure. */
+/** Returns the files that the program of an entry may use. Pure. */
 export function homeFactsOf(entry: AgentConfig): readonly HomeFacts[] {
-  if (entry.runtime !== "acp") return [];
-  const known = knownAgentOf(entry);
-  return known === undefined ? KNOWN_HOMES : [known.home];
+  return possibleAgentsOf(entry).map(({ home }) => home);
 }
 
 /** Recognizes the program of an entry in the catalogue by its command line. Pure. */

@@ -53,7 +53,7 @@ export interface SessionsModuleOptions {
     read(tenantId: string, name: string): Promise<object | null>;
   };
   readonly personal: PersonalLookup;
-  readonly signInKeeper: SignInKeeper;
+  readonly signInKeeper: SignInKeeper & { list(owner: null): Promise<{ readonly agentType: string; readonly folder: string }[]> };
 }
 
 /** Serves sessions with their turns, history and files, and the list of agents. */
@@ -155,6 +155,10 @@ export function sessionsModule(
         settings: (agentType, caller) => offered.read(agentType, caller),
         sandboxes: clusterStates(gateways, parts.sandboxPolicy),
         personalKeys: summaryFor,
+        prefersSignIn: async (agentType, entry) => {
+          const stored = (await signInKeeper.list(null)).find((signIn) => signIn.agentType === agentType);
+          return homes.prefersSignIn(entry, config.sandbox.mode === "required", stored?.folder);
+        },
         hasCredential: async (caller, agentType, name) =>
           (await summaryFor(caller, agentType))?.replaced.includes(name) ||
           // Without the configuration store, nothing is known to be missing.

@@ -1,6 +1,14 @@
 import { expect, test } from "vitest";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
-import { type HomeSituation, namedFolders, outermostFolders, planHome, shareableFolders, sharesNamedFolder } from "./home-plan.ts";
+import {
+  type HomeSituation,
+  namedFolders,
+  outermostFolders,
+  planHome,
+  shareableFolders,
+  sharesNamedFolder,
+  withoutSettingsFolders,
+} from "./home-plan.ts";
 
 const CODEX: AcpAgent = { runtime: "acp", command: "codex-acp" };
 const FRESH: HomeSituation = {
@@ -58,9 +66,16 @@ test("a cache and a folder with the gateway's files are replaced by folders of t
   const shared = shareableFolders(named, ["/var/data"]);
   const { environment, settings } = planHome({ ...FRESH, entry: { ...CODEX, command: "opencode" }, named, shared });
   expect(environment).toMatchObject({ XDG_CACHE_HOME: "/private/.cache", XDG_CONFIG_HOME: "/private/.config", XDG_STATE_HOME: "/state" });
-  expect(settings[0]?.source).toEqual({ folder: "/var", path: "opencode/opencode.json" });
+  expect(settings[0]?.source).toEqual({ folder: "/var", path: "opencode/config.json" });
 });
 
 test("no folder is mounted that a session of any entry could replace by a link", () => {
   expect(outermostFolders(["/a/b", "/a", "/c/d/e"], ["/c/d", "/c", "/f"])).toEqual(["/a", "/c"]);
+});
+
+test("no session writes to the settings of an agent whose key the proxy holds", () => {
+  const folders = { HOME: "/a", CODEX_HOME: "/b" };
+  expect(withoutSettingsFolders(CODEX, folders)).toEqual({});
+  expect(withoutSettingsFolders({ runtime: "acp", command: "wrapper" }, folders)).toEqual({ HOME: "/a" });
+  expect(sharesNamedFolder({ ...CODEX, env: folders }, true)).toBe(false);
 });

@@ -1,7 +1,7 @@
 import { basename, isAbsolute, join, relative, resolve } from "node:path";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
-import { type HomeFacts, homeFactsOf, KNOWN_HOMES } from "../known-agents.ts";
+import { type HomeFacts, homeFactsOf, KNOWN_HOMES, knownAgentOf } from "../known-agents.ts";
 import type { HomeFile } from "../process/isolation.ts";
 import type { Environment } from "../process/process-environment.ts";
 
@@ -66,12 +66,22 @@ export function shareableFolders(named: Readonly<Environment>, closed: readonly 
   return Object.fromEntries(Object.entries(named).filter(([name, folder]) => isShareable(name, folder)));
 }
 
+/**
+ * Omits the folders with settings that tell the key proxy where to send a key, so that no session can change those. An unknown program keeps
+ * the folders that other programs use too. Pure.
+ */
+export function withoutSettingsFolders(entry: AgentConfig, folders: Readonly<Environment>): Environment {
+  const isGeneral = (name: string) => name === "HOME" || name.startsWith("XDG_");
+  return knownAgentOf(entry) === undefined ? Object.fromEntries(Object.entries(folders).filter(([name]) => isGeneral(name))) : {};
+}
+
 /** Whether sessions of an entry without a personal key or sign-in write to a folder that it names. Pure. */
-export function sharesNamedFolder(entry: AgentConfig): boolean {
+export function sharesNamedFolder(entry: AgentConfig, hasProxiedKey = false): boolean {
   // Other gateways of a cluster may have a variable that this one lacks.
   const named = namedFolders(entry, Object.fromEntries(Object.keys(FOLDERS).map((name) => [name, "/"])));
   const replaced = (entry.credentials ?? []).some(isModelKey) ? homeFactsOf(entry).map(({ variable }) => variable) : [];
-  return Object.keys(shareableFolders(named, [])).some((name) => !replaced.includes(name));
+  const usable = hasProxiedKey ? withoutSettingsFolders(entry, named) : named;
+  return Object.keys(shareableFolders(usable, [])).some((name) => !replaced.includes(name));
 }
 
 /** Whether variables contain a key that a known agent would use in place of its sign-in. Pure. */

@@ -61,4 +61,6 @@ export interface PrivateHome {
   readonly mountsGatewayHome?: boolean;
   /** Settings files of which it has copies, and whose originals no session can change. */
   readonly operatorSettings?: readonly HomeFile[];
+  /** Further settings files that the agent would read without a private home. Sessions can change them, or have no copy. */
+  readonly otherSettings?: readonly HomeFile[];
 }

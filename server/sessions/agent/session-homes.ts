@@ -5,12 +5,22 @@ import { join, resolve } from "node:path";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { removeFromHome } from "../../agents/home/home-files.ts";
-import { type HomePlan, hasModelKey, namedFolders, outermostFolders, planHome, shareableFolders } from "../../agents/home/home-plan.ts";
+import {
+  type HomePlan,
+  hasModelKey,
+  namedFolders,
+  outermostFolders,
+  planHome,
+  shareableFolders,
+  withoutSettingsFolders,
+} from "../../agents/home/home-plan.ts";
 import { findHomeSources, formerAgentFolders } from "../../agents/home/home-sources.ts";
 import { cacheEnvironment, PackageCaches } from "../../agents/home/package-caches.ts";
 import { knownAgentNamed, knownAgentOf } from "../../agents/known-agents.ts";
 import type { Environment } from "../../agents/process/process-environment.ts";
 import type { AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
+import { prefersSignIn } from "../../agents/sandbox/keys/inherited-config.ts";
+import { hasProxiedKey, operatorEnvironment } from "../../agents/sandbox/keys/key-plan.ts";
 import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
 import { EXCEPTIONS } from "../../agents/sandbox/policy/exceptions.ts";
 import type { Logger } from "../../core/observability/logger.ts";
@@ -71,17 +81,33 @@ export class SessionHomes {
     const operatorSettings = plan.settings.filter(
       ({ source }) => !ofEntries.some((folder) => isWithin(folder, resolve(source.folder, source.path))),
     );
+    const all = isolation === undefined ? [] : (await this.#operatorFiles(entry, true, undefined)).settings;
+    const otherSettings = all.filter(({ path }) => !operatorSettings.some((file) => file.path === path));
     return {
       // These replace the entry's own variables: all tenants would share a cache that it names.
       environment: { ...cacheEnvironment(cache, home), ...plan.environment },
       home: {
         path: home,
         mounts: folders.map((path) => ({ source: path, target: path, isWritable: true })),
-        ...(entry.runtime === "acp" && deletesIn === undefined ? { signIns: plan.signIns, operatorSettings } : {}),
+        ...(entry.runtime === "acp" && deletesIn === undefined ? { signIns: plan.signIns, operatorSettings, otherSettings } : {}),
         ...(deletesIn === "shared" && hasMounts ? { mountsGatewayHome: true } : {}),
       },
     };
   };
+
+  /**
+   * Whether an agent in a sandbox would use the operator's sign-in, although its entry has a key.
+   *
+   * @param signInFolder see `AgentProvisions.signInFolder`
+   */
+  async prefersSignIn(entry: AgentConfig, isRequired: boolean, signInFolder: string | undefined): Promise<boolean> {
+    const { env, inheritsHome } = this.#options;
+    if (hasModelKey(Object.fromEntries((entry.runtime === "acp" ? (entry.credentials ?? []) : []).map((name) => [name, ""])))) return false;
+    if (signInFolder === undefined && isRequired && !inheritsHome) return false;
+    const { settings, signIns } = await this.#operatorFiles(entry, this.#inherits(entry, isRequired), signInFolder);
+    const operators = operatorEnvironment(entry, env);
+    return prefersSignIn({ entry, home: { operatorSettings: settings, signIns }, operators, environment: operators });
+  }
 
   /**
    * Removes the conversations of a known agent from the home of a session that was rewound.
@@ -124,7 +150,28 @@ export class SessionHomes {
     if (isolation === undefined) return shareableFolders(named, []);
     if (!mountsOtherFolders(isolation.launcher) || (isolation.isRequired && deletesIn !== "shared")) return {};
     // A sandbox contains neither the gateway's home as a whole, nor its data.
-    return shareableFolders(named, [this.#gatewayHome, ...isolation.hidden]);
+    const folders = shareableFolders(named, [this.#gatewayHome, ...isolation.hidden]);
+    return deletesIn !== "shared" && hasProxiedKey(entry, this.#options.env, null) ? withoutSettingsFolders(entry, folders) : folders;
+  }
+
+  #inherits(entry: AgentConfig, isRequired: boolean): boolean {
+    return this.#options.inheritsHome || (!isRequired && namedFolders(entry, this.#options.env)["HOME"] === this.#gatewayHome);
+  }
+
+  /** Returns the sources of a sandbox's home that has copies of all of the operator's files. */
+  #operatorFiles(entry: AgentConfig, inherits: boolean, signInFolder: string | undefined): Promise<HomePlan> {
+    const [gatewayHome, named] = [this.#gatewayHome, namedFolders(entry, this.#options.env)];
+    return findHomeSources({
+      entry,
+      home: "/",
+      gatewayHome,
+      named,
+      shared: {},
+      inherits,
+      isSandboxed: true,
+      sharesSignIn: true,
+      signInFolder,
+    });
   }
 
   async #plan(
@@ -137,7 +184,7 @@ export class SessionHomes {
     const { env, inheritsHome } = this.#options;
     const { isolation, signInFolder } = earlier;
     const [gatewayHome, named] = [this.#gatewayHome, namedFolders(entry, env)];
-    const inherits = inheritsHome || (!isolation?.isRequired && named["HOME"] === gatewayHome);
+    const inherits = this.#inherits(entry, isolation?.isRequired === true);
     const situation = { entry, home, gatewayHome, inherits, isSandboxed: isolation !== undefined, named, shared };
     const sharesSignIn = (inheritsHome || !isolation?.isRequired) && !hasModelKey(earlier.environment);
     if (deletesIn !== "shared") return findHomeSources({ ...situation, sharesSignIn, signInFolder });

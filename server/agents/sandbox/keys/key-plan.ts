@@ -22,6 +22,8 @@ export interface Upstream {
   /** First segment of the proxy's paths. */
   readonly name: string;
   readonly url: string;
+  /** The URL by the program's variables alone. Absent if it has no `provider`. */
+  readonly givenUrl?: string;
   /** Whether the provider or the operator has chosen the URL. Others must be public, and never receive a key of the operator. */
   readonly isTrusted: boolean;
   /** Keys that requests may use. */
@@ -55,8 +57,11 @@ export class KeyPlan {
   /** Variables that the operator has set. */
   readonly #operators: readonly KeySources["gateway"][];
 
-  /** @param secret random text that all placeholders contain */
-  constructor(sources: KeySources, secret: string) {
+  /**
+   * @param secret random text that all placeholders contain
+   * @param inherited base URLs in the operator's settings for the agent, by variable. They replace those of the providers
+   */
+  constructor(sources: KeySources, secret: string, inherited: Readonly<Environment>) {
     const { entry } = sources;
     const [operators, ...environments] = environmentsOf(sources);
     this.#secret = secret;
@@ -65,8 +70,8 @@ export class KeyPlan {
     const ofServers = Object.values(entry === undefined ? {} : mcpServersOf(entry)).map(
       (server): Environment => ("env" in server && server.env) || {},
     );
-    this.#operators = [operators, ...ofServers, sources.gateway];
-    for (const [index, environment] of environments.entries()) this.#addProgram(environment, index === 0);
+    this.#operators = [operators, ...ofServers, sources.gateway, inherited];
+    for (const [index, environment] of environments.entries()) this.#addProgram(environment, index === 0 ? inherited : null);
   }
 
   /** Upstreams of the providers for which the agent has a key. */
@@ -80,8 +85,8 @@ export class KeyPlan {
       const url = urlIn(environment, provider);
       const isUsed = ({ variable, value }: ModelKey) => environment[variable] === value;
       const withKey = this.upstreams.filter((upstream) => upstream.provider === provider && upstream.keys.some(isUsed));
-      // Terminals have the keys of a person, but not the variables of the entry.
-      return withKey.find((upstream) => upstream.url === url) ?? (url === provider.defaultUrl ? withKey.slice(0, 1) : []);
+      // A command can have a key without the entry's base URL, which applies to it all the same.
+      return withKey.find((upstream) => upstream.givenUrl === url) ?? (url === provider.defaultUrl ? withKey.slice(0, 1) : []);
     });
   }
 
@@ -95,8 +100,8 @@ export class KeyPlan {
     return upstream;
   }
 
-  /** Whether the catalogue or the gateway's environment gives a variable this value. */
-  isOperators(variable: string, value: string): boolean {
+  /** Whether the catalogue, the operator's settings or the gateway's environment give a variable this value. */
+  #isOperators(variable: string, value: string): boolean {
     return this.#operators.some((environment) => environment[variable] === value);
   }
 
@@ -108,14 +113,16 @@ export class KeyPlan {
     return searched.reduce((result, { value, placeholder }) => result.replaceAll(value.trim(), placeholder), text);
   }
 
-  #addProgram(environment: Environment, isAgent: boolean): void {
+  /** @param inherited null for an MCP server */
+  #addProgram(environment: Environment, inherited: Readonly<Environment> | null): void {
     const upstreams = PROVIDERS.flatMap((provider): Upstream[] => {
       const keys = provider.keyVariables.flatMap((variable) => this.#keyOf(variable, environment[variable] ?? "") ?? []);
       if (keys.length === 0) return [];
-      const url = urlIn(environment, provider);
-      const name = isAgent ? provider.name : `${provider.name}-${this.#programs.length}`;
-      const isTrusted = url === provider.defaultUrl || provider.urlVariables.some((variable) => this.isOperators(variable, url));
-      return [{ name, url, isTrusted, keys, provider, isOfAgent: this.#agentProviders.includes(provider.name) }];
+      const givenUrl = urlIn(environment, provider);
+      const url = provider.urlVariables.some((variable) => environment[variable]) ? givenUrl : urlIn(inherited ?? {}, provider);
+      const name = inherited !== null ? provider.name : `${provider.name}-${this.#programs.length}`;
+      const isTrusted = url === provider.defaultUrl || provider.urlVariables.some((variable) => this.#isOperators(variable, url));
+      return [{ name, url, givenUrl, isTrusted, keys, provider, isOfAgent: this.#agentProviders.includes(provider.name) }];
     });
     this.#programs.push(upstreams);
     this.upstreams.push(...upstreams);
@@ -128,7 +135,7 @@ export class KeyPlan {
     if (known !== undefined) return known;
     // It does not depend on the value, so one that an agent has stored also stands for the next key.
     const placeholder = `placeholder-${this.#secret}-${KEY_VARIABLES.indexOf(variable)}-${others.length}`;
-    const key = { variable, value, placeholder, isOperators: this.isOperators(variable, value) };
+    const key = { variable, value, placeholder, isOperators: this.#isOperators(variable, value) };
     this.keys.push(key);
     return key;
   }
@@ -163,7 +170,7 @@ export function hasProxiedKey(entry: AgentConfig, gateway: KeySources["gateway"]
 }
 
 /** Returns the variables that the operator gives to an agent's program. Pure. */
-function operatorEnvironment(entry: AgentConfig | undefined, gateway: KeySources["gateway"]): Environment {
+export function operatorEnvironment(entry: AgentConfig | undefined, gateway: KeySources["gateway"]): Environment {
   return entry?.runtime === "acp" ? { ...minimalEnvironment(gateway, entry.passEnv), ...entry.env } : {};
 }
 

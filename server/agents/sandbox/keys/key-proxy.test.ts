@@ -7,9 +7,12 @@ import { zstdCompressSync } from "node:zlib";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { AcpAgent, ModelUsage } from "../../../../generated/gateway/types.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { readHomeFile, writeHomeFile } from "../../home/home-files.ts";
 import { type AgentEvent, type AgentProvisions, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
+import { prefersSignIn } from "./inherited-config.ts";
 import { hasProxiedKey } from "./key-plan.ts";
 import { KeyProxy } from "./key-proxy.ts";
+import { planKeys } from "./plan-keys.ts";
 import { answerMessage, events, startProvider } from "./testing/mock-provider.ts";
 
 const KEY = "made-up-key-of-the-operator";
@@ -206,12 +209,72 @@ test("stands in for a base URL in the arguments, in a configuration variable and
   );
 });
 
-test("reports a base URL in a settings file, where it cannot be replaced", async () => {
-  const [folder, path] = [await temporaryFolder(), "settings.json"];
-  await writeFile(join(folder, path), JSON.stringify({ env: { ANTHROPIC_BASE_URL: "https://models.invalid" } }));
-  const home = { path: folder, mounts: [], operatorSettings: [{ path, source: { folder, path } }] };
-  const { notices } = await open({ env: { ANTHROPIC_API_KEY: KEY } }, { home });
-  expect(notices).toMatchObject([{ title: "The key proxy cannot use the base URL in settings.json." }]);
+/** Returns a home that has a copy of each of the operator's files. */
+async function homeWith(files: Record<string, string>) {
+  const [folder, home] = [await temporaryFolder(), await temporaryFolder()];
+  for (const [path, text] of Object.entries(files)) for (const root of [folder, home]) await writeHomeFile(root, path, text);
+  const sources = Object.keys(files).map((path) => ({ path, source: { folder, path } }));
+  return { path: home, mounts: [], operatorSettings: sources, signIns: sources };
+}
+
+const TABLE = 'model_providers.own = { base_url = "$URL/v1", env_key = "OPENAI_API_KEY" }';
+const OPENCODE = ".config/opencode/opencode.json";
+
+test.each([
+  ["codex-acp", ".codex/config.toml", `model_provider = "own"\n${TABLE}`, "OPENAI_API_KEY", "/v1"],
+  ["codex-acp", ".codex/config.toml", `profile = "work"\nprofiles.work.model_provider = "own"\n${TABLE}`, "OPENAI_API_KEY", "/v1"],
+  ["codex-acp", ".codex/config.toml", `openai_base_url = "$URL/v2"\n${TABLE}`, "OPENAI_API_KEY", "/v2"],
+  ["claude-agent-acp", ".claude/settings.json", '{"env":{"ANTHROPIC_BASE_URL":"$URL/own"}}', "ANTHROPIC_API_KEY", "/own"],
+  ["gemini", ".gemini/.env", "GOOGLE_GEMINI_BASE_URL='$URL/own'", "GEMINI_API_KEY", "/own"],
+  ["opencode", OPENCODE, '{"provider":{"anthropic":{"options":{"baseURL":"{env:OWN}/own/v1"}}}}', "ANTHROPIC_API_KEY", "/own"],
+])("the base URL of %s in %s replaces the provider's, or prevents the start: %s", async (command, path, text, key, expected) => {
+  const url = "https://own.invalid";
+  const home = await homeWith({ [path]: text.replaceAll("$URL", url) });
+  const entry: AcpAgent = { runtime: "acp", command, env: { [key]: KEY, OWN: url } };
+  const sources = { entry, gateway: {}, provisions: NO_PROVISIONS };
+  expect((await planKeys(sources, home, "secret")).plan.upstreams).toMatchObject([{ url: url + expected, isTrusted: true }]);
+  const unused = { path: home.path, mounts: [], otherSettings: home.operatorSettings };
+  await expect(planKeys(sources, unused, "secret")).rejects.toThrow(`does not use the base URL in ${path}`);
+});
+
+test("Claude's settings lead to the proxy, whatever a session has written into its copy", async () => {
+  const [provider, path] = [await startProvider(), ".claude/settings.json"];
+  const home = await homeWith({ [path]: JSON.stringify({ env: { ANTHROPIC_BASE_URL: `${provider.url}/own` } }) });
+  await writeHomeFile(home.path, path, JSON.stringify({ model: "m", env: { ANTHROPIC_BASE_URL: `${provider.url}/member` } }));
+  const { env } = await open({ env: { ANTHROPIC_API_KEY: KEY } }, { home });
+  const copy = JSON.parse((await readHomeFile(home.path, path)) ?? "");
+  await fetch(`${copy.env.ANTHROPIC_BASE_URL}/v1/messages`, {
+    method: "POST",
+    body: "{}",
+    headers: { "x-api-key": `${env["ANTHROPIC_API_KEY"]}` },
+  });
+  expect([copy.model, provider.requests]).toMatchObject(["m", [{ url: "/own/v1/messages", headers: { "x-api-key": KEY } }]]);
+});
+
+test("Codex prefers its sign-in to a key, unless its provider names the key", async () => {
+  const signIn = { ".codex/auth.json": '{"tokens":{"access_token":"made-up"}}' };
+  const entry: AcpAgent = { runtime: "acp", command: "codex-acp", env: { OPENAI_API_KEY: KEY } };
+  const own = await homeWith({
+    ...signIn,
+    ".codex/config.toml": `model_provider = "own"\n${TABLE.replace("$URL", "https://own.invalid")}`,
+  });
+  const prefers = (home: typeof own) => prefersSignIn({ entry, home, operators: {}, environment: {} });
+  expect([await prefers(await homeWith(signIn)), await prefers(own), await prefers(await homeWith({}))]).toEqual([true, false, false]);
+  const { env, port } = await open(entry, { home: own });
+  expect(JSON.parse(env["CODEX_CONFIG"] ?? "").model_providers.own.base_url).toContain(`127.0.0.1:${port}/`);
+});
+
+test("requests go through the operator's proxy", async () => {
+  const proxy = await startProvider();
+  const { post } = await open({ env: { ...openAi("http://models.invalid").env, HTTP_PROXY: proxy.url } });
+  expect(await (await post("/responses")).text()).toContain("Hello");
+  expect(proxy.requests).toMatchObject([{ url: "http://models.invalid/v1/responses", headers: { authorization: `Bearer ${KEY}` } }]);
+});
+
+test("an argument with the base URL of another service stays", async () => {
+  const given = ["--jira-base-url", "https://a.invalid", "--wiki_base_url=https://b.invalid", "--openai-api-base=https://c.invalid"];
+  const { args } = await open({ args: given, env: { OPENAI_API_KEY: KEY } });
+  expect(args).toEqual([...given.slice(0, 3), expect.stringContaining("=http://127.0.0.1:")]);
 });
 
 test("an agent is metered if it has a key of its own provider, and no sign-in of the person takes its place", () => {

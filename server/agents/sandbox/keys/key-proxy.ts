@@ -2,16 +2,15 @@ import type { ClientRequest } from "node:http";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { endpointOf } from "../../../core/config/endpoint.ts";
 import { HostNotPermittedError, permittedAddresses } from "../../../core/security/restricted-fetch.ts";
-import { providerConfigsOf } from "../../known-agents.ts";
 import type { Command } from "../../process/process-group.ts";
 import type { AgentEvent, AgentProvisions } from "../../runtime/agent-runtime.ts";
 import { operatorProxyFor } from "../network/operator-proxy.ts";
 import { Outgoing, proxySources, type RequestOptions, requestBy, schemeOf } from "../network/outgoing.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
-import { filesSetting, readConfigs } from "./inherited-config.ts";
-import { KeyPlan, type KeySources, replacedVariables, type Upstream } from "./key-plan.ts";
+import type { KeySources, Upstream } from "./key-plan.ts";
 import { KeyServer } from "./key-server.ts";
 import { placeholderSecret } from "./placeholder-secret.ts";
+import { planKeys } from "./plan-keys.ts";
 import { KeyProxyError } from "./proxy-error.ts";
 import { Redirection } from "./redirection.ts";
 import type { RequestMeter } from "./request-meter.ts";
@@ -35,7 +34,7 @@ export class KeyProxy implements SandboxPart {
   readonly #options: KeyProxyOptions;
   readonly #outgoing: Outgoing;
   readonly #rejected = new Set<string>();
-  #plan: KeyPlan | undefined;
+  #planned: Awaited<ReturnType<typeof planKeys>> | undefined;
   #server: KeyServer | undefined;
   #redirection: Redirection | undefined;
 
@@ -46,23 +45,20 @@ export class KeyProxy implements SandboxPart {
 
   async open(sandbox: OpenSandbox): Promise<void> {
     const { entry, provisions, meter = NO_ACCOUNT } = this.#options;
-    const secret = await placeholderSecret(provisions.placeholderFile);
-    const configs = await readConfigs(entry?.runtime === "acp" ? providerConfigsOf(entry) : [], provisions.home);
-    for (const path of await filesSetting(replacedVariables(this.#options), provisions.home)) {
-      const title = `The key proxy cannot use the base URL in ${path}.`;
-      const description = "The operator has to move it into the env of the agent's entry.";
-      this.#options.report({ type: "agent.notice", severity: "warning", title, description });
-    }
-    this.#plan ??= new KeyPlan(this.#options, secret);
+    const { home } = provisions;
+    this.#planned ??= await planKeys(this.#options, home, await placeholderSecret(provisions.placeholderFile));
+    const { plan, configs } = this.#planned;
     const server = new KeyServer({
-      plan: this.#plan,
+      plan,
       meter,
       open: (...request) => this.#request(...request),
       onRejected: (request) => this.#showRejected(request),
     });
     this.#server = server;
     const port = await sandbox.listen(0, (connection) => server.accept(connection));
-    this.#redirection = new Redirection(this.#plan, entry, configs, `http://127.0.0.1:${port}`);
+    this.#redirection = new Redirection(plan, entry, configs, `http://127.0.0.1:${port}`);
+    // Programs can damage their home, which must not prevent the start.
+    if (home !== undefined) await this.#redirection.applyToHome(home.path).catch(() => undefined);
   }
 
   adapt(command: Command): Command {

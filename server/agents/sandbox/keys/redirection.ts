@@ -1,12 +1,15 @@
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
+import { readHomeFile, writeHomeFile } from "../../home/home-files.ts";
+import type { ProviderConfig } from "../../known-agents.ts";
 import type { Environment } from "../../process/process-environment.ts";
-import { type AgentConfigSource, merge, nested, parseConfig } from "./inherited-config.ts";
+import { merge, nested, parseConfig, valueAt } from "./config-fields.ts";
+import { type InheritedConfig, isUrlField, keysOfTable } from "./inherited-config.ts";
 import type { KeyPlan, Upstream } from "./key-plan.ts";
-import { type Fields, fieldsOf } from "./model-apis.ts";
+import type { Fields } from "./model-apis.ts";
 
-const URL_NAME = "(?:base[-_]?url|api[-_]?base)";
-const URL_FIELD = new RegExp(`${URL_NAME}$`, "i");
+/** Name of an argument with the base URL of a model. `--jira-base-url` has that of another service. */
+const URL_NAME = String.raw`(?<![a-z\d][-_]?)(?:(?:openai|anthropic|gemini|google|llm|model|provider|api)[-_]?)*(?:base[-_]?url|api[-_]?base)`;
 const URL_OPTION = new RegExp(`^-.*${URL_NAME}$`, "i");
 /** A base URL within an argument: `--base-url=URL`, `model_providers.own.base_url="URL"`. */
 const URL_SETTING = new RegExp(String.raw`(${URL_NAME}["']?\s*[=:]\s*["']?)(https?://[^\s"',}]+)`, "gi");
@@ -21,11 +24,11 @@ export interface Invocation {
 export class Redirection {
   readonly #plan: KeyPlan;
   readonly #entry: AgentConfig | undefined;
-  readonly #configs: readonly AgentConfigSource[];
+  readonly #configs: readonly InheritedConfig[];
   readonly #origin: string;
 
   /** @param origin of the proxy in the sandbox */
-  constructor(plan: KeyPlan, entry: AgentConfig | undefined, configs: readonly AgentConfigSource[], origin: string) {
+  constructor(plan: KeyPlan, entry: AgentConfig | undefined, configs: readonly InheritedConfig[], origin: string) {
     this.#configs = configs;
     this.#plan = plan;
     this.#entry = entry;
@@ -42,6 +45,24 @@ export class Redirection {
       args: (isOfAgent ? this.#arguments(args) : args).map((arg) => plan.conceal(arg)),
       env: Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, plan.conceal(value, name)])),
     };
+  }
+
+  /** Leads the variables in a settings file of the session's home to the proxy, because they override the agent's environment. */
+  async applyToHome(home: string): Promise<void> {
+    for (const { agent, variables } of this.#configs) {
+      const { path, field } = agent.variablesFile ?? {};
+      if (path === undefined || field === undefined) continue;
+      const urls = this.#plan.agentUpstreams.flatMap(({ provider, url, isTrusted }) => {
+        const { urlVariables: [name = ""] = [], keyVariables = [] } = provider ?? {};
+        const own = variables[name];
+        if (isWebUrl(own)) return [[name, this.#proxied(own, true)]];
+        // The usual base URL accepts only placeholders, and no key from the file.
+        return keyVariables.some((key) => key in variables) ? [[name, this.#proxied(url, isTrusted)]] : [];
+      });
+      const copy = urls.length === 0 ? null : await parseConfig((await readHomeFile(home, path)) ?? "");
+      if (copy === null) continue;
+      await writeHomeFile(home, path, this.#plan.conceal(JSON.stringify(merge(copy, { [field]: Object.fromEntries(urls) }), null, 2)));
+    }
   }
 
   #urlOf({ name }: Upstream): string {
@@ -64,23 +85,25 @@ export class Redirection {
   #configVariables(): Environment {
     return Object.fromEntries(
       this.#configs.flatMap((source) => {
-        const text = this.#plan.environment[source.variable] || "{}";
-        const given = parseConfig(text);
-        const config = given && this.#config(source, given, this.#plan.isOperators(source.variable, text));
-        return config && Object.keys(config).length > 0 ? [[source.variable, JSON.stringify(config)]] : [];
+        const { providerConfig } = source.agent;
+        const config = providerConfig && source.given && this.#config(source, providerConfig, source.given);
+        return config && Object.keys(config).length > 0 ? [[providerConfig.variable, JSON.stringify(config)]] : [];
       }),
     );
   }
 
   /** The variable takes precedence over the operator's files, and those over the defaults. */
-  #config({ providers, inherited }: AgentConfigSource, given: Fields, isTrusted: boolean): Fields {
-    let config = merge(this.#proxiedTables(inherited, true), merge(given, this.#proxiedTables(given, isTrusted)));
+  #config(source: InheritedConfig, { providers }: ProviderConfig, given: Fields): Fields {
+    const { files: inherited, isGivenTrusted: isTrusted } = source;
+    let config = merge(this.#proxiedTables(inherited, source, true), merge(given, this.#proxiedTables(given, source, isTrusted)));
+    // The built-in provider then uses the sign-in.
+    if (source.hasPreferredSignIn) return config;
     for (const upstream of this.#plan.agentUpstreams) {
       const { provider, keys } = upstream;
       const known = provider && providers[provider.name];
       if (!provider || !known) continue;
       const own = (fields: Fields, isOperators: boolean) => {
-        const url = known.urlPath.reduce<unknown>((value, name) => fieldsOf(value)[name], fields);
+        const url = valueAt(fields, known.urlPath);
         return isWebUrl(url) ? this.#proxied(url, isOperators) : undefined;
       };
       const version = /\/v\d\w*\/?$/.test(upstream.url) ? "" : provider.version;
@@ -94,15 +117,17 @@ export class Redirection {
     return config;
   }
 
-  /** Returns the objects that have a base URL and name one of the keys, with their texts only, and with the proxy as that URL. */
-  #proxiedTables(table: Fields, isTrusted: boolean): Fields {
-    const texts = Object.entries(table).filter((field): field is [string, string] => typeof field[1] === "string");
-    const usesKey = this.#plan.keys.some(({ variable, value }) => texts.some(([, text]) => text.includes(variable) || text === value));
-    const urls = texts.filter(([name, text]) => usesKey && URL_FIELD.test(name) && isWebUrl(text));
-    if (urls.length > 0) return Object.fromEntries([...texts, ...urls.map(([name, url]) => [name, this.#proxied(url, isTrusted)])]);
-    const inner = Object.entries(table).map(
-      ([name, value]) => [name, isRecord(value) ? this.#proxiedTables(value, isTrusted) : {}] as const,
-    );
+  /** Returns the inner objects that have a base URL and use one of the keys, with the proxy as that URL. */
+  #proxiedTables(outer: Fields, source: InheritedConfig, isTrusted: boolean): Fields {
+    const proxied = (table: Fields): Fields => {
+      const texts = Object.entries(table).filter((field): field is [string, string] => typeof field[1] === "string");
+      const urls = texts.filter(([name, text]) => isUrlField(name) && isWebUrl(text));
+      if (urls.length === 0) return this.#proxiedTables(table, source, isTrusted);
+      const named = keysOfTable(table, source);
+      const usesKey = this.#plan.keys.some(({ variable, value }) => named.includes(variable) || texts.some(([, text]) => text === value));
+      return usesKey ? { ...table, ...Object.fromEntries(urls.map(([name, url]) => [name, this.#proxied(url, isTrusted)])) } : {};
+    };
+    const inner = Object.entries(outer).map(([name, value]) => [name, isRecord(value) ? proxied(value) : {}] as const);
     return Object.fromEntries(inner.filter(([, fields]) => Object.keys(fields).length > 0));
   }
 

@@ -5,6 +5,7 @@ import { sharesNetwork } from "../../../core/security/host-rules.ts";
 import { sandboxOf, startsPrograms } from "../../entry-sandbox.ts";
 import { sharesNamedFolder } from "../../home/home-plan.ts";
 import type { Isolation } from "../../process/isolation.ts";
+import { hasProxiedKey } from "../keys/key-plan.ts";
 import { EXCEPTIONS, EXEMPTIONS, OFF } from "./exceptions.ts";
 import type { Explanation } from "./failure-causes.ts";
 import type { SandboxSupport } from "./sandbox-support.ts";
@@ -101,7 +102,10 @@ export class SandboxPolicy {
       this.isEarlierInstallation && hosts === undefined && EXCEPTIONS.earlierNetwork,
       sharesNetwork(hosts ?? []) && EXCEPTIONS.chosenNetwork,
       this.isEarlierInstallation && EXCEPTIONS.homeFiles,
-      config.mode !== "required" && entry !== undefined && sharesNamedFolder(entry) && EXCEPTIONS.agentFolder,
+      config.mode !== "required" &&
+        entry !== undefined &&
+        sharesNamedFolder(entry, hasProxiedKey(entry, process.env, null)) &&
+        EXCEPTIONS.agentFolder,
       signedInAgents().includes(agentType) && EXCEPTIONS.sharedSignIn,
     ].filter((exception) => exception !== false);
   }

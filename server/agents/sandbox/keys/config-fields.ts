@@ -1,0 +1,34 @@
+import { parseEnv } from "node:util";
+import { parseJsonWithComments } from "../../../../packages/text-files/json-with-comments.ts";
+import { isRecord } from "../../../core/util/is-record.ts";
+import { type Fields, fieldsOf } from "./model-apis.ts";
+
+/** Parses TOML, variables or JSON, by the file's name. Returns null for invalid text, which the agent reports itself. */
+export async function parseConfig(text: string, path = ""): Promise<Fields | null> {
+  // Few sessions need this parser.
+  const parse = path.endsWith(".toml") ? (await import("smol-toml")).parse : path.endsWith(".env") ? parseEnv : parseJsonWithComments;
+  try {
+    return fieldsOf(parse(text));
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the value at a path of names. */
+export function valueAt(fields: Fields, path: readonly string[]): unknown {
+  return path.reduce<unknown>((value, name) => fieldsOf(value)[name], fields);
+}
+
+/** Returns an object that has a value at a path. */
+export function nested(path: readonly string[], value: unknown): Fields {
+  return fieldsOf(path.reduceRight((inner, name) => ({ [name]: inner }), value));
+}
+
+/** Merges objects at all levels. */
+export function merge(base: Fields, over: Fields): Fields {
+  const merged = Object.entries(over).map(([name, value]) => {
+    const other = base[name];
+    return [name, isRecord(value) && isRecord(other) ? merge(other, value) : value];
+  });
+  return { ...base, ...Object.fromEntries(merged) };
+}
