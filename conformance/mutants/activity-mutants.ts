@@ -8,8 +8,8 @@ function withSession(frame: JsonObject, fields: JsonObject): JsonObject {
   return isObject(frame["session"]) ? changed(frame, { session: changed(frame["session"], fields) }) : frame;
 }
 
-function withoutSandbox(agent: Json): Json {
-  return isObject(agent) ? Object.fromEntries(Object.entries(agent).filter(([name]) => name !== "sandbox")) : agent;
+function withoutField(agent: Json, field: string): Json {
+  return isObject(agent) ? Object.fromEntries(Object.entries(agent).filter(([name]) => name !== field)) : agent;
 }
 
 /** Creates a mutant that changes the body of successful responses below a path. */
@@ -97,7 +97,13 @@ export const ACTIVITY_MUTANTS: readonly Mutant[] = [
     (body) => ({ ...body, options: [] }),
   ),
   onBody({ name: "sandbox-not-reported", rule: "REST-AGENT-SANDBOX-1", about: "Omits the state of sandboxes." }, /\/agents$/, (body) =>
-    Array.isArray(body["items"]) ? { ...body, items: body["items"].map(withoutSandbox) } : body,
+    Array.isArray(body["items"]) ? { ...body, items: body["items"].map((agent) => withoutField(agent, "sandbox")) } : body,
+  ),
+  onBody(
+    { name: "metering-not-reported", rule: "REST-AGENT-SANDBOX-2", about: "Omits whether agents are metered." },
+    /\/agents$/,
+    (body) =>
+      Array.isArray(body["items"]) ? { ...body, items: body["items"].map((agent) => withoutField(agent, "meteredByProxy")) } : body,
   ),
   onBody(
     { name: "settings-without-modes", rule: "REST-AGENT-SETTINGS-1", about: "Omits the modes." },

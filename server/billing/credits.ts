@@ -35,7 +35,7 @@ export function turnCost(pricing: AgentPricing, usage: TurnUsage | null): TurnCo
   const { cost, models = [] } = usage;
   const ofCurrency = new Map(Object.entries(pricing.cost ?? {})).get(cost?.currency ?? "");
   // The agent's cost omits the requests of its commands, so it counts only if the counted tokens have no price.
-  const isByTokens = usage.meteredByProxy === true && tokenPrices(pricing).some(isPositive);
+  const isByTokens = usage.meteredByProxy !== undefined && tokenPrices(pricing).some(isPositive);
   if (cost !== undefined && ofCurrency !== undefined && !isByTokens) return { total: limited(turn + product(ofCurrency, cost.amount)) };
   if (models.length === 0) return { total: limited(turn + tokenCost(pricing, usage)) };
   const costs = models.map((model) => tokenCost(pricingOf(pricing, model.model), model));

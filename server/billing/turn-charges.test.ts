@@ -109,3 +109,11 @@ test("a turn that another gateway has begun needs no more credits than it would 
   await use(10.5);
   expect(refused).toEqual([]);
 });
+
+test("a failed turn is charged if the key proxy has counted a part of its tokens", async () => {
+  const { charges } = chargesWith("100");
+  await charges.reserve(TURN);
+  charges.charged({ type: "usage.updated", turnId: "t", inputTokens: 0, outputTokens: 1000, meteredByProxy: false });
+  const end = charges.charged({ type: "turn_error", turnId: "t", code: "AGENT_FAILED", message: "It exited.", retryable: false });
+  expect(end).toMatchObject({ usage: { credits: "2" } });
+});

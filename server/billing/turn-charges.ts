@@ -16,6 +16,8 @@ const NO_TOKENS: TurnUsage = { inputTokens: 0, outputTokens: 0 };
 export interface ChargedTurn {
   readonly turnId: string;
   readonly userId: string;
+  /** Member against whose limits the turn counts, in place of `userId`. */
+  readonly chargedTo?: string;
 }
 
 /** Credits that are reserved for a turn. */
@@ -101,7 +103,8 @@ export class TurnCharges {
    *
    * @throws GatewayError INSUFFICIENT_CREDITS, BUDGET_EXCEEDED
    */
-  async reserve({ turnId, userId }: ChargedTurn): Promise<void> {
+  async reserve(turn: ChargedTurn): Promise<void> {
+    const { turnId, chargedTo: userId = turn.userId } = turn;
     const { credits } = this.#options;
     const reserved = await credits.reserve({ turnId, userId }, credits.step);
     const none = { usage: null, spent: 0, largest: 0, reserving: null };
@@ -196,7 +199,7 @@ export class TurnCharges {
       case "turn_error":
         this.#accounts.delete(event.turnId);
         // A member can make a turn fail after the proxy has served it.
-        return account && account.usage !== null && (UNFUNDED.has(event.code) || account.usage.meteredByProxy)
+        return account && account.usage !== null && (UNFUNDED.has(event.code) || account.usage.meteredByProxy !== undefined)
           ? { ...event, usage: this.#final(account, account.usage) }
           : event;
       default:

@@ -70,7 +70,8 @@ export class SessionLoader {
     const former = hosts.take(sessionId, this.#options.isolationOf?.(record.agentType));
     // In a cluster, an agent on another machine may have received the prompt.
     if (former !== null || (owners === undefined && canContinue && status === "activating")) {
-      const turn = open === null ? null : { ...(await readRunningTurn(query)), ...open, requests: open.requests as PendingRequest[] };
+      const turn =
+        open === null ? null : { ...(await readRunningTurn(query)), work: open.work, requests: open.requests as PendingRequest[] };
       await runtime.continue(former, turn);
     } else {
       runtime.recover(open);
@@ -110,9 +111,12 @@ export class SessionLoader {
     const { storage, hosts, releaseCredits, logger } = this.#options;
     const openTurns = async (sessionId: string) => {
       try {
-        const { queued = [], running = null } = (await storage.hydrate(tenantId, sessionId)) ?? {};
-        const continued = running !== null && hosts.has(sessionId) ? [running] : [];
-        return new Set([...queued.map(({ turnId }) => turnId), ...continued]);
+        const { queued = [] } = (await storage.hydrate(tenantId, sessionId)) ?? {};
+        // Only the log has a turn that the agent has started.
+        const continued = hosts.has(sessionId)
+          ? await readOpenTurn((sql, params) => storage.query({ kind: "session", sessionId }, sql, params))
+          : null;
+        return new Set([...queued, ...(continued === null ? [] : [continued])].map(({ turnId }) => turnId));
       } catch (error) {
         logger.warn({ tenantId, sessionId, error }, "reading the open turns of a session failed");
         return null;

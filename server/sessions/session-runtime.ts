@@ -338,7 +338,8 @@ export class SessionRuntime {
   /** Closes the session: ends its turn and shuts down its agent. Resolves when the agent has exited. */
   async close(reason: ClosingReason): Promise<void> {
     while (this.#change !== null && reason !== "rewound") await this.#change;
-    const flushing = this.#driver.flush();
+    // Only a shutdown lets the turn continue.
+    const flushing = this.#driver.flush(reason !== "shutdown");
     if (flushing !== undefined) await flushing;
     this.#loop.dispatch({ kind: "close", reason });
     while (!isDown(this.#loop.state)) await this.#loop.nextStatusChange();

@@ -85,7 +85,10 @@ model TurnUsage {
   /** Cost of the turn. Absent if the agent reported none. */
   cost?: Cost;
 
-  /** True if the key proxy has counted the tokens in the provider's responses. Absent if the agent has reported them. */
+  /**
+   * True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition
+   * to the agent's report. Absent if the agent has reported all of them.
+   */
   meteredByProxy?: boolean;
 
   /** Credits that the turn was charged. Absent if it is not charged. */

@@ -116,7 +116,7 @@ model TurnError {
 
   /**
    * Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
-   * credits or the budget ran out, or if it is `meteredByProxy`; all other failed turns are free.
+   * credits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.
    */
   usage?: TurnUsage;
 }
@@ -547,7 +547,10 @@ model UsageUpdated {
   /** Current size of the agent's context. Absent if the agent does not report it. */
   context?: ContextSize;
 
-  /** True if the key proxy has counted the tokens in the provider's responses. Absent if the agent has reported them. */
+  /**
+   * True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition
+   * to the agent's report. Absent if the agent has reported all of them.
+   */
   meteredByProxy?: boolean;
 
   /** Credits reserved for the turn. Absent if the turn is not charged. */

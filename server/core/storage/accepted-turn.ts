@@ -25,4 +25,6 @@ export interface AcceptedTurn {
   readonly interrupts?: boolean;
   /** Set if the agent has started the turn by itself. Such a turn is recorded only by its events. */
   readonly startedBy?: "agent";
+  /** For such a turn, the member who has sent the last prompt. It counts against their limits. */
+  readonly chargedTo?: string;
 }

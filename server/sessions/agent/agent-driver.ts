@@ -35,6 +35,8 @@ const START_GRACE_MS = 3_000;
 const COMPLETE_GRACE_MS = 3_000;
 /** The same for a turn that has not completed. Its requests are then cut off. */
 const STOP_GRACE_MS = 500;
+/** Time for which a session that closes waits for a turn to which its last requests can be charged, in ms. */
+const CHARGE_GRACE_MS = 1_500;
 
 /** The part of `AgentContext` that does not depend on the current turn or client. */
 export type AgentEnvironment = Omit<
@@ -101,6 +103,8 @@ export class AgentDriver {
   /** Whether the last turn has completed without a stop. Only then does late guidance start a turn. */
   #isComplete = false;
   #stoppedTurnId: string | undefined;
+  /** See `AcceptedTurn.chargedTo`. */
+  #lastUserId: string | undefined;
 
   constructor(options: AgentDriverOptions) {
     this.#options = options;
@@ -110,6 +114,7 @@ export class AgentDriver {
   async activate(): Promise<void> {
     const starting = new AbortController();
     this.#starting = starting;
+    this.#meter.open();
     let instance: AgentInstance;
     try {
       instance = await this.#start(starting);
@@ -146,11 +151,12 @@ export class AgentDriver {
    * Runs a turn, which a user or the agent itself has started. Reports `finished`, `failed`, `stop_timed_out` or `agent_exited` at its
    * end.
    */
-  async prompt({ turnId, text, attachments = [], startedBy }: AcceptedTurn): Promise<void> {
+  async prompt({ turnId, text, attachments = [], startedBy, userId }: AcceptedTurn): Promise<void> {
     const instance = this.#instance;
     if (instance === undefined) return;
     this.#idle?.stop();
     this.#isComplete = false;
+    if (startedBy !== "agent") this.#lastUserId = userId;
     // Agents expect a command at the start of the prompt.
     const guidance = text.startsWith("/") ? [] : this.#lateGuidance.splice(0);
     const isUnprompted = startedBy === "agent" && guidance.length === 0;
@@ -231,7 +237,8 @@ export class AgentDriver {
   /** Reports `unprompted_activity` if the agent is active without a turn, or if late guidance or requests to a model need one. */
   reportUnpromptedActivity(): void {
     const isNeeded = this.#isComplete && (this.#lateGuidance.length > 0 || this.#meter.needsTurn);
-    if (this.#instance?.isActive || isNeeded) this.#options.report({ kind: "unprompted_activity", turnId: randomUUID() });
+    if (!this.#instance?.isActive && !isNeeded) return;
+    this.#options.report({ kind: "unprompted_activity", turnId: randomUUID(), chargedTo: this.#lastUserId });
   }
 
   /** Asks the agent to end a turn that it has started by itself, because another turn is queued. */
@@ -279,9 +286,12 @@ export class AgentDriver {
     return this.#change({ optionId, value, userId }, (instance) => instance.setOption?.(optionId, value));
   }
 
-  /** Writes the buffered output of the running turn to the log. */
-  flush(): undefined {
+  /** See `SessionDriver`. */
+  flush(endsRequests = false): Promise<void> | undefined {
     this.#turn?.flush();
+    if (!endsRequests) return undefined;
+    const charged = this.#meter.close();
+    return this.#meter.needsTurn ? waitAtMost(charged, CHARGE_GRACE_MS) : undefined;
   }
 
   /** Shuts down the agent. Reports `agent_exited`. */

@@ -59,6 +59,7 @@ export class ProxyMeter implements RequestMeter {
   /** Whether those requests include the agent's own. Its reports are then not charged. */
   #hasAgentRequests = false;
   #waiting = 0;
+  #isClosed = false;
   /** Admits one request at a time, so that each sees the reservations of the others. */
   #queue: Promise<unknown> = Promise.resolve();
   #changed = Promise.withResolvers<void>();
@@ -86,6 +87,19 @@ export class ProxyMeter implements RequestMeter {
   stop(): void {
     if (this.#account !== null) this.#account.isStopped = true;
     this.#change();
+  }
+
+  /** Admits requests again after `close`. */
+  open(): void {
+    this.#isClosed = false;
+  }
+
+  /** Rejects further requests, and cuts off the running ones. Resolves when a turn has their tokens, or if none can start. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const request of this.#running) request.cutOff();
+    this.#change();
+    while (this.#account === null && this.#counted !== null && this.#options.needTurn()) await this.#changed.promise;
   }
 
   /** Resolves when no request is open. */
@@ -128,6 +142,7 @@ export class ProxyMeter implements RequestMeter {
   async #admit(request: MeteredRequest): Promise<RecordUsage> {
     for (;;) {
       request.abandoned.throwIfAborted();
+      if (this.#isClosed) throw new KeyProxyError(400, NO_TURN);
       const account = this.#account;
       const changed = this.#changed.promise;
       if (account === null ? !this.#options.needTurn() : account.isStopped) {
@@ -191,8 +206,8 @@ export class ProxyMeter implements RequestMeter {
     const { cost, context, inputTokens, outputTokens, cachedInputTokens, cacheWriteTokens, models } = { ...this.#account?.reported };
     const shown = { ...(cost && { cost }), ...(context && { context }) };
     if (this.#hasAgentRequests) return { ...(this.#counted ?? NO_TOKENS), ...shown, meteredByProxy: true };
-    if (inputTokens === undefined || outputTokens === undefined) return this.#counted ?? NO_TOKENS;
     // The agent reaches its model in another way, and its programs have used the proxy in addition.
+    if (inputTokens === undefined || outputTokens === undefined) return { ...(this.#counted ?? NO_TOKENS), meteredByProxy: false };
     const unnamed = {
       model: OTHER_MODELS,
       inputTokens,
@@ -200,7 +215,7 @@ export class ProxyMeter implements RequestMeter {
       cachedInputTokens: cachedInputTokens ?? 0,
       cacheWriteTokens: cacheWriteTokens ?? 0,
     };
-    return { ...((models ?? [unnamed]).reduce(withModel, this.#counted) ?? NO_TOKENS), ...shown };
+    return { ...((models ?? [unnamed]).reduce(withModel, this.#counted) ?? NO_TOKENS), ...shown, meteredByProxy: false };
   }
 
   #emit(): void {

@@ -8,8 +8,12 @@ export interface SessionDriver
   > {
   activate(): Promise<void>;
   prompt(...turn: Parameters<AgentDriver["prompt"]>): Promise<void>;
-  /** Writes the buffered output of the running turn to the log. Returns undefined if that has already happened. */
-  flush(): Promise<void> | undefined;
+  /**
+   * Writes the buffered output of the running turn to the log. Returns undefined if that has already happened.
+   *
+   * @param endsRequests whether the key proxy cuts off its requests, reports their tokens, and rejects further ones of this agent
+   */
+  flush(endsRequests?: boolean): Promise<void> | undefined;
   /** Called when another client serves the files and terminals of a turn. */
   clientChanged?(turnId: string): void;
   /** Records for the next gateway that the agent has to be started again before the next turn. */

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { UsageUpdated } from "../../../generated/gateway/types.ts";
-import { type OpenTurn, usageIn } from "../state/open-turn.ts";
+import { chargedUsageIn, type OpenTurn } from "../state/open-turn.ts";
 import type { OpenRequest } from "../state/session-state.ts";
 import type { Query } from "./history.ts";
 
@@ -43,7 +43,7 @@ export async function readOpenTurn(query: Query): Promise<OpenTurn | null> {
     turnId: last.turnId,
     work: { toolCalls: idsOf("tool"), terminals: idsOf("terminal"), thought: await readThought(query, last.seq) },
     requests: started.flatMap(({ json }) => (json === null ? [] : [JSON.parse(json) as OpenRequest])),
-    ...(used === undefined ? {} : { usage: usageIn(JSON.parse(used.json) as UsageUpdated) }),
+    ...(used === undefined ? {} : { usage: chargedUsageIn(JSON.parse(used.json) as UsageUpdated) }),
   };
 }
 

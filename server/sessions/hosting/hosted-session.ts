@@ -223,7 +223,7 @@ export class HostedSession {
 
   async #answer({ id, method, args }: Call): Promise<void> {
     const outcome = await outcomeOf(async () => {
-      if (method === "flush") this.#driver.flush();
+      if (method === "flush") await this.#driver.flush(args[0] === true);
       else if (method === END_AGENT.method) await this.#end();
       else if (method === "setMode") await this.#driver.setMode(...(args as Parameters<AgentDriver["setMode"]>));
       else await this.#driver.setOption(...(args as Parameters<AgentDriver["setOption"]>));

@@ -11,6 +11,7 @@ import type {
 } from "../../../generated/gateway/types.ts";
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { Query } from "../history/history.ts";
 import { retryIn } from "../state/active-turn.ts";
 import { usageIn } from "../state/open-turn.ts";
@@ -32,6 +33,8 @@ export interface RunningTurn extends TurnText {
 }
 
 const START = "SELECT seq, json FROM events WHERE type = 'turn_started' ORDER BY seq DESC LIMIT 1";
+const PROMPTED = `
+  SELECT json FROM events WHERE type = 'turn_started' AND json ->> '$.startedBy' IS NULL ORDER BY seq DESC LIMIT 1`;
 const ACCEPTED = "SELECT body, position FROM turns WHERE turn_id = ?";
 const PIECES = `
   SELECT ${TEXT_COLUMNS} FROM events
@@ -56,9 +59,11 @@ export async function readRunningTurn(query: Query): Promise<RunningTurn> {
   const guidanceIn = (events: readonly Later[]) => events.flatMap((event) => (event.type === "steered" ? [event.content] : []));
   const used = later.findLast((event) => event.type === "usage.updated");
   const retrying = later.findLast((event) => event.type === "agent.retrying");
+  const [prompt] = startedBy === "agent" ? await query<{ json: string }>(PROMPTED, []) : [];
+  const chargedTo = prompt && (JSON.parse(prompt.json) as TurnStarted).userId;
   const turn: AcceptedTurn =
     accepted === undefined
-      ? { turnId, text, userId, position: 0, ...(startedBy === undefined ? {} : { startedBy }) }
+      ? { turnId, text, userId, position: 0, ...omitUndefined({ startedBy, chargedTo }) }
       : { ...(JSON.parse(accepted.body) as AcceptedTurn), position: accepted.position };
   return {
     // Guidance from before the prompt is part of it.

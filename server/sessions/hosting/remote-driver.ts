@@ -121,8 +121,8 @@ export class RemoteDriver implements SessionDriver, HostListener {
   }
 
   /** Waits for the output of the agent. An agent host that is suspended does not delay the end of a session for long. */
-  async flush(): Promise<void> {
-    await waitAtMost(this.#call("flush", []), FLUSH_MS);
+  async flush(endsRequests = false): Promise<void> {
+    await waitAtMost(this.#call("flush", [endsRequests]), FLUSH_MS);
   }
 
   /** Reports to the agent host which requests the client of a turn serves. */

@@ -33,10 +33,14 @@ export function promptActive(builder: StepBuilder): void {
 }
 
 /** Starts a turn for activity of the agent without a prompt. If a turn is active, the activity belongs to that turn. */
-export function startUnpromptedTurn(builder: StepBuilder, turnId: string, now: number): void {
+export function startUnpromptedTurn(
+  builder: StepBuilder,
+  { turnId, chargedTo }: { turnId: string; chargedTo?: string | undefined },
+  now: number,
+): void {
   const { status, active, closing } = builder.state;
   if (status !== "ready" || active !== null || closing !== null) return;
-  builder.begin({ turnId, text: "", userId: SYSTEM_USER, position: 0, startedBy: "agent" }, now);
+  builder.begin({ turnId, text: "", userId: SYSTEM_USER, position: 0, startedBy: "agent", ...omitUndefined({ chargedTo }) }, now);
   promptActive(builder);
 }
 

@@ -1,5 +1,6 @@
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
-import type { TurnUsage } from "../../../generated/gateway/types.ts";
+import type { TurnUsage, UsageUpdated } from "../../../generated/gateway/types.ts";
+import type { LogBody } from "../../../generated/runtime/handler-types.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { NO_WORK, type OpenWork, trackWork } from "./open-work.ts";
 import type { OpenRequest } from "./session-state.ts";
@@ -10,7 +11,7 @@ export interface OpenTurn {
   readonly work: OpenWork;
   /** Open questions and permission requests, oldest first. */
   readonly requests: readonly OpenRequest[];
-  /** Absent if the agent has not reported any. */
+  /** Has its price if the key proxy has counted tokens, which are charged however the turn ends. Absent if none was reported. */
   readonly usage?: TurnUsage;
 }
 
@@ -26,6 +27,12 @@ export function usageIn(usage: TurnUsage): TurnUsage {
   return { inputTokens, outputTokens, ...omitUndefined({ cachedInputTokens, cacheWriteTokens, models, cost, meteredByProxy }) };
 }
 
+/** Returns the `usage` of an open turn. */
+export function chargedUsageIn(event: LogBody<UsageUpdated>): TurnUsage {
+  const { meteredByProxy, creditsSpent: credits, unchargedCredits } = event;
+  return { ...usageIn(event), ...(meteredByProxy === undefined ? {} : omitUndefined({ credits, unchargedCredits })) };
+}
+
 /** Returns the turn that is open after an event, given the one that was open before; null if none is. */
 export function trackTurn(turn: ReadTurn | null, event: DurableEventBody): ReadTurn | null {
   if (event.type === "turn_started") return { turnId: event.turnId, text: "", work: NO_WORK, requests: [] };
@@ -38,7 +45,7 @@ export function trackTurn(turn: ReadTurn | null, event: DurableEventBody): ReadT
     case "text_delta":
       return { ...turn, text: turn.text + event.text };
     case "usage.updated":
-      return { ...turn, usage: usageIn(event) };
+      return { ...turn, usage: chargedUsageIn(event) };
     case "question_requested":
     case "permission_requested":
       return { ...turn, requests: [...turn.requests, event] };

@@ -69,7 +69,7 @@ export type Input =
   | { readonly kind: "ask"; readonly turnId: string; readonly request: OpenRequest }
   | { readonly kind: "answer"; readonly requestId: string; readonly answer: RequestAnswer; readonly userId: string }
   /** The agent is active without a turn. `turnId` is the ID for the turn that may be started for it. */
-  | { readonly kind: "unprompted_activity"; readonly turnId: string }
+  | { readonly kind: "unprompted_activity"; readonly turnId: string; readonly chargedTo?: string | undefined }
   | { readonly kind: "steer"; readonly content: string; readonly userId: string }
   | { readonly kind: "stop"; readonly userId: string }
   /** The gateway stops the turn, for example because its credits have run out. */
@@ -153,7 +153,7 @@ function apply(builder: StepBuilder, input: Input, now: number): void {
       answer(builder, input.requestId, input.answer, input.userId);
       break;
     case "unprompted_activity":
-      startUnpromptedTurn(builder, input.turnId, now);
+      startUnpromptedTurn(builder, input, now);
       break;
     case "steer":
       steer(builder, input.content, input.userId);

@@ -2,12 +2,12 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test, vi } from "vitest";
-import type { AgentPricing } from "../../../../generated/gateway/types.ts";
+import type { AcpAgent, AgentPricing } from "../../../../generated/gateway/types.ts";
 import { Layout } from "../../../core/storage/layout.ts";
 import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { TestClient } from "../../../test/fixtures/test-client.ts";
-import { startProvider } from "./testing/mock-provider.ts";
+import { answerMessage, events, startProvider } from "./testing/mock-provider.ts";
 
 const KEY = "made-up-key-of-the-operator";
 const AGENT = fileURLToPath(new URL("./testing/shell-agent.ts", import.meta.url));
@@ -16,17 +16,25 @@ const ASK = `curl -s "$ANTHROPIC_BASE_URL/v1/messages" -H "x-api-key: $ANTHROPIC
 /** Each request costs 1 credit. */
 const PRICING = { reserve: "5", outputTokens: "20", cost: { USD: "100" } };
 
-async function start(pricing: AgentPricing, grant: string) {
-  const [provider, folder] = await Promise.all([startProvider(), temporaryFolder()]);
+/** Its response has 1,000 input and 50 output tokens so far, and never ends. */
+const ASK_ENDLESSLY = `${ASK.replace('"m"', '"endless"')} -N`;
+
+async function start(pricing: AgentPricing, grant: string, fields: Partial<AcpAgent> = {}) {
+  const begun = events({ type: "message_start", message: { usage: { input_tokens: 1000, output_tokens: 50 } } });
+  const provider = await startProvider((response, { body }) =>
+    body.includes("endless") ? response.write(begun) : answerMessage(response),
+  );
+  const folder = await temporaryFolder();
   const env = { ANTHROPIC_BASE_URL: provider.url, CHECK: ASK };
-  const coder = { runtime: "acp", command: process.execPath, args: [AGENT], passEnv: ["ANTHROPIC_API_KEY"], env, pricing };
+  const coder = { runtime: "acp", command: process.execPath, args: [AGENT], passEnv: ["ANTHROPIC_API_KEY"], env, pricing, ...fields };
   const AGENTS_FILE = join(folder, "agents.json");
   await writeFile(AGENTS_FILE, JSON.stringify({ coder }));
   const variables = { AGENTS_FILE, SANDBOX: "required", ANTHROPIC_API_KEY: KEY, CREDIT_GRANTS: "tenant" };
   const gateway = await GatewayProcess.start({ dataDir: join(folder, "data"), env: variables });
-  const rest = async (path: string, body?: object) => {
+  const rest = async (path: string, body?: object, method = "GET") => {
     const post = body && { method: "POST", body: JSON.stringify(body), headers: { "content-type": "application/json" } };
-    return (await fetch(`${gateway.url.replace(/^ws(.*?)(\/ws)?$/, "http$1")}/api/v1${path}`, post)).json();
+    const response = await fetch(`${gateway.url.replace(/^ws(.*?)(\/ws)?$/, "http$1")}/api/v1${path}`, post ?? { method });
+    return response.status === 204 ? null : response.json();
   };
   await rest("/billing/grants", { amount: grant });
   const client = await TestClient.connect(gateway.url);
@@ -78,8 +86,28 @@ test("a check, a failed turn and a request between turns are charged, and parall
   await client.request({ type: "stop_turn", sessionId }, "ack");
   expect(await client.turnEnd(turnId)).toMatchObject({ usage: { inputTokens: 2000, credits: "2" } });
 
+  expect(JSON.stringify(await rest("/billing/ledger"))).not.toContain('"system"');
+
   const end = await client.runTurn(sessionId, `for i in 1 2 3 4 5 6; do ${ASK} >> answers & done; wait`);
   expect(end).toMatchObject({ type: "turn_error", code: "INSUFFICIENT_CREDITS", usage: { credits: "2" } });
   expect(provider.requests).toHaveLength(7);
   expect(await rest("/billing/balance")).toMatchObject({ available: "-1", reserved: "0" });
+});
+
+test("a request that is open when its session is deleted is charged", async () => {
+  const { rest, client, sessionId, workspace } = await start(PRICING, "100");
+  await client.request({ type: "run_turn", sessionId, text: `${ASK_ENDLESSLY} > answer` }, "ack");
+  await vi.waitFor(async () => expect(await readFile(join(workspace, "answer"), "utf8")).toContain("message_start"), 20_000);
+  await rest(`/sessions/${sessionId}`, undefined, "DELETE");
+  expect(await rest("/billing/balance")).toMatchObject({ available: "99", reserved: "0" });
+});
+
+test("a turn that ends with the gateway is charged what the proxy has counted", async () => {
+  const { gateway, rest, client, sessionId } = await start(PRICING, "100", { outlivesGateway: false });
+  await client.request({ type: "run_turn", sessionId, text: `${ASK}; sleep 60` }, "ack");
+  await client.next("usage.updated");
+  await gateway.kill();
+  await gateway.restart();
+  await (await TestClient.connect(gateway.url)).join(sessionId);
+  await vi.waitFor(async () => expect(await rest("/billing/balance")).toMatchObject({ available: "99", reserved: "0" }), 20_000);
 });

@@ -2426,7 +2426,9 @@ class TurnUsage(TypedDict):
     cost: NotRequired[Cost]
     """Cost of the turn. Absent if the agent reported none."""
     meteredByProxy: NotRequired[bool]
-    """True if the key proxy has counted the tokens in the provider's responses. Absent if the agent has reported them."""
+    """True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition
+    to the agent's report. Absent if the agent has reported all of them.
+    """
     credits: NotRequired[Decimal]
     """Credits that the turn was charged. Absent if it is not charged."""
     unchargedCredits: NotRequired[Decimal]
@@ -2490,7 +2492,7 @@ class TurnError(TypedDict):
     """True if the same turn may succeed when it is run again."""
     usage: NotRequired[TurnUsage]
     """Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the
-    credits or the budget ran out, or if it is `meteredByProxy`; all other failed turns are free.
+    credits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.
     """
 
 
@@ -2869,7 +2871,9 @@ class UsageUpdated(TypedDict):
     context: NotRequired[ContextSize]
     """Current size of the agent's context. Absent if the agent does not report it."""
     meteredByProxy: NotRequired[bool]
-    """True if the key proxy has counted the tokens in the provider's responses. Absent if the agent has reported them."""
+    """True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition
+    to the agent's report. Absent if the agent has reported all of them.
+    """
     creditsReserved: NotRequired[Decimal]
     """Credits reserved for the turn. Absent if the turn is not charged."""
     creditsSpent: NotRequired[Decimal]
