@@ -109,7 +109,7 @@ export type KeyProvider = "anthropic" | "openai" | "gemini" | "vertex";
 /** An environment variable with JSON that overrides an agent's configuration files. */
 export interface ProviderConfig {
   readonly variable: string;
-  /** Those files in the home folder, as JSON or TOML. */
+  /** Paths of these files in the home folder, as JSON or TOML. */
   readonly files: readonly string[];
   /** Environment variable with the path of a further file. */
   readonly fileVariable?: string;

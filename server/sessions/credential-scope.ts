@@ -15,7 +15,7 @@ export interface Director {
 export interface PersonalSummary {
   /** Names of the tenant's credentials that the agent then does not need. */
   readonly replaced: readonly string[];
-  /** Those among them that the agent does not receive at all. */
+  /** Names among these that the agent does not receive at all. */
   readonly withheld: readonly string[];
   /** Changes with each of them. */
   readonly revision: string;

@@ -9,7 +9,12 @@ test("the page shows what runs and what has failed, and runs it again", async ()
   const gateway = await GatewayProcess.start();
   const { page, complaints } = await openConsole(await useBrowser(), "about:blank");
   await page.clock.install();
+  // A jump of the clock would time out a socket that is still connecting.
+  const isConnected = new Promise((resolve) => {
+    page.on("websocket", (socket) => socket.url().endsWith("/acp") && socket.once("framereceived", resolve));
+  });
   await page.goto(`${gateway.url}/settings/jobs`);
+  await isConnected;
   await page.getByText("There are no jobs.").waitFor();
   const store = (type: string, columns: Parameters<typeof changeJob>[3]) => {
     const id = storeJob(gateway.dataDir, "dev", { type, userId: "jonas" });

@@ -20,7 +20,7 @@ export interface HomeSituation {
   readonly home: string;
   /** See `namedFolders`. */
   readonly named: Readonly<Environment>;
-  /** Those of them that the session may write to. For the others it has a folder in its home. */
+  /** Named folders that the session may write to. For the others it has a folder in its home. */
   readonly shared: Readonly<Environment>;
   readonly gatewayHome: string;
   /** Whether sessions receive the settings and sign-ins in the gateway's home. */
