@@ -7,6 +7,7 @@ import { removeFromWorkspace } from "../../files/workspace/workspace.ts";
 import { isWithin, nullIfOutside, withEntry } from "../../files/workspace/workspace-path.ts";
 import type { Isolation } from "../process/isolation.ts";
 import { minimalEnvironment } from "../process/process-environment.ts";
+import { toolchainsOf } from "../process/toolchains.ts";
 import { writeHomeFile } from "./home-files.ts";
 
 /** Installations that the programs on `PATH` look for in the home. */
@@ -37,9 +38,10 @@ export async function linkTools(
   isolation: Pick<Isolation, "read"> | undefined,
   gateway: Readonly<NodeJS.ProcessEnv>,
 ): Promise<void> {
-  const readable = [...(gateway["PATH"]?.split(delimiter) ?? []), ...(isolation?.read ?? [])];
-  // Programs install into `.local`, which a link to a read-only folder would prevent.
-  const isVisible = (path: string) => !/^\.local\/(bin|lib)$/.test(path) && readable.some((one) => isWithin(join(gatewayHome, path), one));
+  const searched = gateway["PATH"]?.split(delimiter) ?? [];
+  const readable = [...searched, ...searched.flatMap(toolchainsOf), ...(isolation?.read ?? [])];
+  // Programs install into a `bin` or `lib`, which a link to a read-only folder would prevent.
+  const isVisible = (path: string) => !/\/(bin|lib)$/.test(path) && readable.some((one) => isWithin(join(gatewayHome, path), one));
   const wanted = isolation === undefined ? [...INSTALLATIONS, ...TOOL_SETTINGS] : INSTALLATIONS.filter(isVisible);
   for (const path of wanted) if (existsSync(join(gatewayHome, path))) await linkInHome(home, path, join(gatewayHome, path));
   const original = join(gatewayHome, ".gitconfig");

@@ -1,6 +1,7 @@
 import { closeSync, type Dirent, existsSync, openSync, readdirSync, readSync } from "node:fs";
 import { basename, dirname, isAbsolute, join } from "node:path";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
+import { toolchainsOf } from "../../process/toolchains.ts";
 import { resolvePath } from "./resolve-path.ts";
 import { SYSTEM_FOLDERS } from "./system-files.ts";
 
@@ -8,8 +9,6 @@ import { SYSTEM_FOLDERS } from "./system-files.ts";
 const INSTALLATION_MARKERS = ["pyvenv.cfg", "conda-meta", "go.env", "jmods"];
 /** Folders beside `bin` that its programs need. Others may hold secrets, like `~/.cargo/credentials.toml`. */
 const BESIDE_BIN = ["lib", "lib64", "libexec", "include", "share"];
-/** Further folders of version managers, relative to the folder that contains their `bin`. */
-const TOOLCHAINS: Readonly<Record<string, string[]>> = { ".cargo": ["../.rustup"], ".volta": ["tools"], ".sdkman": ["candidates"] };
 const PACKAGE_MARKERS = ["package.json", "pyproject.toml"];
 const SCRIPT = /\.([cm]?[jt]s|py|rb|sh|jar)$/;
 /** Maximum length of a script's first line, as in Linux. */
@@ -92,7 +91,7 @@ function installationOf(folder: string): string[] {
   // Applications keep their data and sign-ins in `~/.local/share`.
   const hasShare = basename(prefix) !== ".local" && existsSync(join(prefix, "lib"));
   const beside = BESIDE_BIN.filter((name) => name !== "share" || hasShare);
-  return [folder, ...[...beside, ...(TOOLCHAINS[basename(prefix)] ?? [])].map((name) => join(prefix, name))];
+  return [folder, ...beside.map((name) => join(prefix, name)), ...toolchainsOf(folder)];
 }
 
 /** Returns the outermost `node_modules` that a folder lies in; null if there is none. */
