@@ -140,6 +140,11 @@ test("an unusable proxy is an error that does not repeat its value", () => {
 test("programs see no proxy but the session's", () => {
   const secret = "http://u:secret@proxy.example";
   const environment = withProxy({ https_proxy: secret, ALL_PROXY: secret, npm_config_proxy: secret, NO_PROXY: "*", A: "b" }, 7);
-  expect(JSON.stringify(environment)).not.toMatch(/secret|\*/);
+  expect(JSON.stringify(environment)).not.toMatch(/secret|"\*"/);
   expect(environment).toMatchObject({ HTTP_PROXY: "http://127.0.0.1:7", A: "b", NODE_USE_ENV_PROXY: "1" });
+});
+
+test("Java keeps its options, and uses the session's proxy", () => {
+  const { JAVA_TOOL_OPTIONS: options } = withProxy({ JAVA_TOOL_OPTIONS: "-Xmx1g -Dhttps.proxyPort=3128" }, 7);
+  expect(options).toMatch(/^-Xmx1g -Dhttps.proxyPort=3128 .*-Dhttps.proxyHost=127.0.0.1 -Dhttps.proxyPort=7 /);
 });
