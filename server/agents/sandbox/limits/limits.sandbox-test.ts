@@ -39,7 +39,9 @@ test("programs give way to the gateway, and the kernel bounds those of a user ot
 test("the program that exceeds the memory is killed, and its shell continues", async () => {
   const box = await limited({ memory: 128 * MIB });
   expect((await box.run(`${holding(160)}; echo $?`)).stdout).toBe("137\n");
-  expect(box.events).toMatchObject([{ resource: "memory", killed: "program", message: expect.stringContaining("128 MiB") }]);
+  expect(box.events).toMatchObject([
+    { resource: "memory", killed: "program", program: "node", message: expect.stringContaining("128 MiB") },
+  ]);
 });
 
 test("pages that forks share count once", async () => {

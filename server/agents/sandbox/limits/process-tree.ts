@@ -1,7 +1,8 @@
-import { existsSync } from "node:fs";
+import { existsSync, readlinkSync } from "node:fs";
+import { basename } from "node:path";
 import { setImmediate as nextTick } from "node:timers/promises";
 import { parentOf, processIds } from "../../process/process-table.ts";
-import { bytesIn, listProc, numberAfter, readProc } from "./proc-files.ts";
+import { bytesIn, listProc, numberAfter, orElse, readProc } from "./proc-files.ts";
 
 /** Number of threads that are read before other work may run. */
 const SLICE = 128;
@@ -65,13 +66,19 @@ function readProcess(pid: number, parent: number): TreeProcess | null {
   return {
     pid,
     parent,
-    name: /^Name:\t(.*)/.exec(status)?.[1] ?? "",
+    name: nameOf(path, status),
     path,
     threads,
     isZombie: hasExited && threads === 1,
     privateBytes: bytesIn(memory, "RssAnon", "VmSwap", "VmPTE"),
     sharedBytes: bytesIn(memory, "RssShmem"),
   };
+}
+
+function nameOf(path: string, status: string): string {
+  const name = /^Name:\t(.*)/.exec(status)?.[1] ?? "";
+  // Node.js gives its first thread this name, which then stands for the process.
+  return name.endsWith("MainThread") ? orElse(() => basename(readlinkSync(`/proc/${path}/exe`)), name) : name;
 }
 
 async function childrenByParent(): Promise<Map<number | null, number[]>> {
