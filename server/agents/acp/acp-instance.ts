@@ -13,7 +13,7 @@ import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { Terminals } from "../terminals/terminals.ts";
 import { TurnCommands } from "../terminals/turn-commands.ts";
 import { AcpTurn } from "./acp-turn.ts";
-import { agentErrorOf, describeExit, explain } from "./agent-failure.ts";
+import { agentErrorOf, explain, explainExit } from "./agent-failure.ts";
 import { AgentLog } from "./agent-log.ts";
 import { SessionWriter } from "./agent-memory.ts";
 import { AgentPrompts } from "./agent-prompts.ts";
@@ -447,7 +447,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     if (broken !== null) return broken.failure;
     if (exitStatus === null) return { code: "AGENT_FAILED", message: this.#explain("closed its standard output.") };
     if (exitStatus.exitCode === 0 && !this.#prompts.isPrompted) return null;
-    return { code: "AGENT_FAILED", message: this.#explain(`${describeExit(exitStatus)}.`) };
+    return { code: "AGENT_FAILED", message: this.#explain(explainExit(exitStatus, this.#context.provisions.isolation)) };
   }
 
   #explain(what: string): string {

@@ -4,6 +4,8 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { redactSecrets } from "../../core/security/secrets.ts";
 import { isRecord } from "../../core/util/is-record.ts";
+import type { Isolation } from "../process/isolation.ts";
+import { missingProgramAdvice } from "../process/missing-program.ts";
 import type { ExitStatus } from "../process/process-group.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { textField } from "./json-fields.ts";
@@ -14,6 +16,8 @@ const NAME_UNITS = 120;
 const LAST_OUTPUT = " Its last output: ";
 /** Minimum space for a program's last output. Less would not explain anything. In UTF-16 units. */
 const USEFUL_UNITS = 40;
+/** Exit code of a shell that has not found a program. */
+const NOT_FOUND_CODE = 127;
 
 /** Whether an agent rejected a request because authentication is required. */
 export function asksForAuthentication(error: unknown): boolean {
@@ -38,6 +42,12 @@ export function agentErrorOf(error: unknown, code: "AGENT_UNAVAILABLE" | "AGENT_
 /** Describes the exit status of a process. Follows the program's name in a sentence. */
 export function describeExit({ exitCode, signal }: ExitStatus): string {
   return signal === null ? `exited with code ${exitCode}` : `was killed by ${signal}`;
+}
+
+/** Like `describeExit`, with the end of the sentence, and the remedy if the program has missed another one in its sandbox. */
+export function explainExit(status: ExitStatus, isolation: Isolation | undefined): string {
+  const advice = status.exitCode === NOT_FOUND_CODE && isolation !== undefined ? ` ${missingProgramAdvice(isolation)}` : "";
+  return `${describeExit(status)}.${advice}`;
 }
 
 /** Returns an error message with the program's name without its folder, the problem, and the program's last output. */

@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
+import { MissingProgramError } from "../process/missing-program.ts";
 import type { Environment } from "../process/process-environment.ts";
 import type { RunningProcess } from "../process/process-group.ts";
 import type { Sandbox } from "../process/sandbox.ts";
@@ -31,7 +32,8 @@ export async function startProgram(
   } catch (error) {
     if (error instanceof AgentError) throw error;
     const { code = "unknown error" } = error as NodeJS.ErrnoException;
-    const advice = code === "ENOENT" && /\s/.test(command) ? " Set arguments in args, not in command." : "";
+    const ofSandbox = error instanceof MissingProgramError ? ` ${error.message}` : "";
+    const advice = code === "ENOENT" && /\s/.test(command) ? " Set arguments in args, not in command." : ofSandbox;
     const message = explain(command, `could not be started: ${REASONS[code] ?? "system error"} (${code}).${advice}`);
     throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
   }

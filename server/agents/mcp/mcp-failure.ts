@@ -2,6 +2,7 @@ import type { McpServer } from "@agentclientprotocol/sdk";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { HostNotPermittedError } from "../../core/security/restricted-fetch.ts";
 import { SecretValues } from "../../core/security/secret-values.ts";
+import { MissingProgramError } from "../process/missing-program.ts";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
 import { privatePartsOf } from "./mcp-secrets.ts";
 
@@ -26,6 +27,7 @@ export function mcpFailureOf(server: McpServer, error: unknown): McpFailure {
 
 function reasonOf(error: unknown): string {
   if (error instanceof HostNotPermittedError) return `${error.message} The operator can permit a private network by WEBHOOK_ALLOW.`;
+  if (error instanceof MissingProgramError) return `${REASONS[error.code]} ${error.message}`;
   if (!(error instanceof Error)) return String(error);
   const { code, status } = error as { code?: unknown; status?: unknown };
   return REASONS[String(status)] ?? REASONS[String(code)] ?? error.message;

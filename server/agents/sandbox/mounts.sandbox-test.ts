@@ -3,7 +3,10 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { replaceFile } from "../../core/util/replace-file.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { testSandbox } from "./testing/test-sandbox.ts";
+import { explainExit } from "../acp/agent-failure.ts";
+import { startProgram } from "../acp/start-program.ts";
+import { mcpFailureOf } from "../mcp/mcp-failure.ts";
+import { testIsolation, testSandbox } from "./testing/test-sandbox.ts";
 
 test("a hidden file in a readable folder stays hidden when the operator replaces it", async () => {
   const folder = await temporaryFolder();
@@ -13,4 +16,24 @@ test("a hidden file in a readable folder stays hidden when the operator replaces
   expect((await run(`cat ${folder}/*`)).stdout).toBe("program");
   await replaceFile(agentsFile, "second key");
   expect((await run(`cat ${folder}/*`)).stdout).toBe("program");
+});
+
+test("programs find their user and their host, and a login shell keeps PATH", async () => {
+  const { run } = await testSandbox();
+  const script =
+    'whoami; echo $USER; getent passwd agent | cut -d: -f7; getent hosts "$(uname -n)" | grep -o localhost; sh -lc "echo \\$PATH"';
+  const { stdout } = await run(script, { PATH: "/tools:/usr/bin:/bin" });
+  expect(stdout.trim().split("\n")).toEqual(["agent", "agent", "/bin/bash", "localhost", "/tools:/usr/bin:/bin"]);
+});
+
+test("the error for a hidden program names the setting that shows it", async () => {
+  const command = join(await temporaryFolder(), "program");
+  await writeFile(command, "#!/bin/sh\n", { mode: 0o755 });
+  const { sandbox, workspace, run } = await testSandbox();
+  await expect(startProgram({ runtime: "acp", command }, sandbox, workspace, {})).rejects.toThrow("SANDBOX_READ");
+  const error = await sandbox.start({ command, args: [], cwd: workspace, env: {}, shell: false }).catch((thrown: unknown) => thrown);
+  expect(mcpFailureOf({ name: "docs", command, args: [], env: [] }, error).reason).toContain("SANDBOX_READ");
+  const ofWrapper = await run(`exec ${command}`);
+  expect(explainExit(ofWrapper, testIsolation())).toContain("SANDBOX_READ");
+  expect(explainExit(ofWrapper, undefined)).toBe("exited with code 127.");
 });

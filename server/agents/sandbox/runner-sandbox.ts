@@ -1,7 +1,9 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { whenNotHeld, workGuard } from "../../core/util/work-guard.ts";
+import { MissingProgramError } from "../process/missing-program.ts";
 import type { Command, RunningProcess } from "../process/process-group.ts";
 import type { Sandbox, SandboxProcess } from "../process/sandbox.ts";
+import { SANDBOX_USER_NAME } from "./mounts/system-files.ts";
 import type { RunnerClient } from "./runner/runner-client.ts";
 import { type RunnerSandboxOptions, SandboxRun } from "./sandbox-run.ts";
 
@@ -21,10 +23,14 @@ export class RunnerSandbox implements Sandbox {
     // The gateway's own home and temporary folder do not exist inside.
     const isMissing = wanted === undefined || (wanted === process.env["HOME"] && !this.#options.home?.mountsGatewayHome);
     const folders = { HOME: isMissing ? home : wanted, TMPDIR: "/tmp" };
-    let command: Command = { ...given, env: { ...given.env, ...folders, ...workGuard()?.environment } };
+    const { isolation } = this.#options;
+    const user = isolation.launcher.kind === "bubblewrap" && given.env["USER"] === process.env["USER"] ? { USER: SANDBOX_USER_NAME } : {};
+    let command: Command = { ...given, env: { ...given.env, ...folders, ...user, ...workGuard()?.environment } };
     for (const part of this.#options.parts) command = (await part.adapt?.(command)) ?? command;
     await whenNotHeld();
-    return runner.start(command);
+    return runner.start(command).catch((error: NodeJS.ErrnoException) => {
+      throw error.code === "ENOENT" ? new MissingProgramError(isolation) : error;
+    });
   }
 
   adaptServer(given: McpServer): McpServer {

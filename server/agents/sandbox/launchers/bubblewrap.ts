@@ -21,6 +21,8 @@ export function bubblewrapArguments(
   program: readonly string[],
 ): BubblewrapArguments {
   const options = [...NAMESPACES, ...(sharesNetwork ? ["--share-net"] : []), "--proc", "/proc", ...kernelProtection(), "--dev", "/dev"];
+  // Programs look up their host's name, and connect to it. This one resolves, and bypasses the proxy.
+  options.push("--hostname", "localhost");
   for (const folder of ["/tmp", "/dev/shm"]) options.push("--perms", "1777", "--size", String(limits.memory), "--tmpfs", folder);
   const files: string[] = [];
   const readOnly = ["/dev", "/"];

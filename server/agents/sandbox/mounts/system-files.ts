@@ -3,13 +3,15 @@ import type { MountStep } from "./mount-plan.ts";
 
 /** User and group ID of the programs in a sandbox. */
 export const SANDBOX_USER = 1000;
+/** Name of that user and group. */
+export const SANDBOX_USER_NAME = "agent";
 
 /** Folders of the operating system and of installed software. */
 export const SYSTEM_FOLDERS = ["/usr", "/opt", "/bin", "/sbin", "/lib", "/lib32", "/lib64", "/nix/store", "/gnu/store"];
 
 /** Entries of `/etc` that programs need, or that name the machine's package mirrors. */
 const SETTINGS =
-  /^(alternatives|ld\.so\..*|ld-musl-.*|ca-certificates(\.conf)?|crypto-policies|localtime|timezone|os-release|\w+[-_](release|version)|locale\.(alias|conf)|nsswitch\.conf|gai\.conf|protocols|services|mime\.types|shells|terminfo|fonts|profile|bash\.bashrc|bashrc|inputrc|zsh|gitconfig|npmrc|pip\.conf|python[\d.]*|perl|php|ruby|maven|java.*|chromium(\.d)?)$/;
+  /^(alternatives|ld\.so\..*|ld-musl-.*|ca-certificates(\.conf)?|crypto-policies|localtime|timezone|os-release|\w+[-_](release|version)|locale\.(alias|conf)|nsswitch\.conf|gai\.conf|protocols|services|mime\.types|shells|terminfo|fonts|bash\.bashrc|bashrc|inputrc|zsh|gitconfig|npmrc|pip\.conf|python[\d.]*|perl|php|ruby|maven|java.*|chromium(\.d)?)$/;
 
 /** Trusted certificates, without the private keys beside them. */
 const CERTIFICATES = [
@@ -31,11 +33,15 @@ export function systemSettings(sharesNetwork: boolean): string[] {
   return [...names.map((name) => `/etc/${name}`), ...CERTIFICATES, ...(sharesNetwork ? ["/etc/hosts", "/etc/resolv.conf"] : [])];
 }
 
-/** Returns files of `/etc` that describe the sandbox instead of the machine. Pure. */
+/** Returns files of `/etc` that describe the sandbox instead of the machine. */
 export function ownSettings(home: string, sharesNetwork: boolean): MountStep[] {
+  // Codex runs commands in the user's shell, and models write them for Bash.
+  const shell = existsSync("/bin/bash") ? "/bin/bash" : "/bin/sh";
   const files = {
-    "/etc/passwd": `agent:x:${SANDBOX_USER}:${SANDBOX_USER}::${home}:/bin/sh\nnobody:x:65534:65534::/:/bin/false\n`,
-    "/etc/group": `agent:x:${SANDBOX_USER}:\nnogroup:x:65534:\n`,
+    "/etc/passwd": `${SANDBOX_USER_NAME}:x:${SANDBOX_USER}:${SANDBOX_USER}::${home}:${shell}\nnobody:x:65534:65534::/:/bin/false\n`,
+    "/etc/group": `${SANDBOX_USER_NAME}:x:${SANDBOX_USER}:\nnogroup:x:65534:\n`,
+    // The machine's profile resets PATH, and the files that would extend it again are not visible.
+    "/etc/profile": "# Login shells keep the environment of the session.\n",
     ...(sharesNetwork ? {} : { "/etc/hosts": "127.0.0.1 localhost\n::1 localhost\n" }),
   };
   return Object.entries(files).map(([target, content]) => ({ kind: "file", target, content }));
