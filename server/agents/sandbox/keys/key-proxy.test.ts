@@ -264,6 +264,14 @@ test("Codex prefers its sign-in to a key, unless its provider names the key", as
   expect(JSON.parse(env["CODEX_CONFIG"] ?? "").model_providers.own.base_url).toContain(`127.0.0.1:${port}/`);
 });
 
+test("requests reuse the connection to the provider", async () => {
+  const sockets = new Set<unknown>();
+  const provider = await startProvider((response) => sockets.add(response.socket) && answerMessage(response));
+  const { post } = await open(openAi(provider.url));
+  for (let count = 0; count < 3; count++) await (await post("/responses")).text();
+  expect([provider.requests.length, sockets.size]).toEqual([3, 1]);
+});
+
 test("requests go through the operator's proxy", async () => {
   const proxy = await startProvider();
   const { post } = await open({ env: { ...openAi("http://models.invalid").env, HTTP_PROXY: proxy.url } });
