@@ -67,7 +67,7 @@ export function shareableFolders(named: Readonly<Environment>, closed: readonly 
 }
 
 /**
- * Omits the folders with settings that tell the key proxy where to send a key, so that no session can change those. An unknown program keeps
+ * Omits the folders with settings that decide where the key proxy sends a key, so that no session can change those. An unknown program keeps
  * the folders that other programs use too. Pure.
  */
 export function withoutSettingsFolders(entry: AgentConfig, folders: Readonly<Environment>): Environment {
