@@ -40,6 +40,15 @@ test("a session never starts a sign-in that needs a person", async () => {
   await expect(authentication.blocked).rejects.toThrow("not signed in");
 });
 
+test("an agent with its own provider authenticates for its first session, but not when that provider rejects the key", async () => {
+  const { authentication, requests } = authenticationOf("codex", { ...ENTRY, authMethod: "api-key" });
+  authentication.offered = ["api-key"];
+  authentication.notified({ method: "_auth/status_update", params: { authStatus: { kind: "gateway" } } });
+  await authentication.runPrompt(async () => (requests.length === 0 ? Promise.reject(RequestError.authRequired()) : undefined));
+  await expect(authentication.run(() => Promise.reject(RequestError.authRequired()))).rejects.toThrow("rejects its key");
+  expect(requests).toEqual([{ methodId: "api-key" }]);
+});
+
 test("a sign-in that starts before a wrapped program has announced its name ends the start", async () => {
   const { authentication } = authenticationOf("");
   authentication.printed("Please visit the following URL to authorize the application:");

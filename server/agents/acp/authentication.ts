@@ -75,7 +75,9 @@ export class Authentication {
     try {
       const result = await run().catch(async (error: unknown) => {
         const methodId = this.#methodId;
-        if (!asksForAuthentication(error) || methodId === undefined || this.#isFresh || this.#isExternal) throw error;
+        // A provider of the agent's own configuration can still require its sign-in before the first session.
+        const isUseless = this.#isFresh || (this.#isExternal && this.#hasOpened);
+        if (!asksForAuthentication(error) || methodId === undefined || isUseless) throw error;
         await this.#options.agent.request(methods.agent.authenticate, { methodId }).catch((failure: unknown) => {
           throw failure instanceof RequestError ? this.keyError(agentErrorOf(failure, "AGENT_UNAVAILABLE").message) : failure;
         });
