@@ -7,7 +7,7 @@ import type { Isolation } from "../../agents/process/isolation.ts";
 import { podiumVariables } from "../../core/config/podium.ts";
 import type { HostLink } from "./host-link.ts";
 import { HostSockets, KEPT } from "./host-sockets.ts";
-import { isolationDigest } from "./isolation-digest.ts";
+import { isolationDigest } from "./start-digests.ts";
 
 const PROGRAM = fileURLToPath(new URL("./host-entry.js", import.meta.url));
 
