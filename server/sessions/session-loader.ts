@@ -14,7 +14,7 @@ import type { SessionOwners } from "./session-owners.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { incompleteForks, readSession, type StoredSession } from "./session-store.ts";
 
-export interface SessionLoaderOptions extends Pick<SessionBuilderOptions, "storage" | "hosts" | "logger"> {
+export interface SessionLoaderOptions extends Pick<SessionBuilderOptions, "storage" | "hosts" | "catalogue" | "logger"> {
   /** Returns the rules of an agent's sandbox. Omitted if there are no sandboxes. */
   isolationOf?: SandboxPolicy["isolationOf"];
   log: EventLog;
@@ -60,14 +60,14 @@ export class SessionLoader {
     const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
     const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
     const open = wasInterrupted ? await readOpenTurn(query) : null;
-    const { hosts } = this.#options;
+    const { hosts, catalogue } = this.#options;
     // The entry of the agent may have changed since the former gateway started it.
     const canContinue = LIVE_SESSION_STATUS.has(status) && runtime.outlivesGateway;
     if (!canContinue) {
       if (hosts.has(sessionId)) await owners?.endInherited(sessionId);
       hosts.discard(sessionId);
     }
-    const former = hosts.take(sessionId, this.#options.isolationOf?.(record.agentType));
+    const former = hosts.take(sessionId, catalogue.outliving(record.agentType), this.#options.isolationOf?.(record.agentType));
     // In a cluster, an agent on another machine may have received the prompt.
     if (former !== null || (owners === undefined && canContinue && status === "activating")) {
       const turn =

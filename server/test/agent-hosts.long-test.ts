@@ -120,6 +120,19 @@ test("a turn ends if the agent catalogue no longer lets its agent outlive the ga
   await expect.poll(agents).toEqual([]);
 });
 
+test("an agent whose entry has changed finishes its turn, and is then shut down", async () => {
+  const { gateway, client, agents, offer, rejoin } = await stage("permission");
+  const { sessionId, requestId, options } = await client.next("permission_requested");
+  await gateway.kill();
+  await offer({ env: { API_KEY: "replaced" } });
+  await gateway.restart();
+  const { next } = await rejoin();
+  next.send({ type: "answer_question", sessionId, requestId, optionId: options[0]?.optionId ?? "" });
+  await next.next("turn_complete");
+  await next.next("session_state", ({ status }) => status === "inactive");
+  await expect.poll(agents).toEqual([]);
+});
+
 test("a gateway starts its agents in `diminuendo agent-host`, and a turn survives each of them as promised", async () => {
   let host: ChildProcess | undefined;
   const { gateway, client, sockets, agents, rejoin } = await stage("permission", async (dataDir) => {

@@ -102,6 +102,9 @@ model HostedAgent {
   /** Digest of the rules of the agent's sandbox; absent without one. A gateway with other rules starts the agent again before the next turn. */
   isolation?: string;
 
+  /** Digest of the agent's entry and the variables that it names. A gateway with others starts the agent again before the next turn. */
+  entry?: string;
+
   /** Number of times that users have steered the turn. */
   steered: safeint;
 

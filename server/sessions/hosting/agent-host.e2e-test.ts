@@ -156,7 +156,7 @@ test("a kept host of an earlier version gets no new agent, and its agents are re
     server.close();
   });
   await hosts.reconnect();
-  expect(hosts.take(SESSION, undefined)).toMatchObject({ link: { canIsolate: false }, agent: { isOutdated: true } });
+  expect(hosts.take(SESSION, null, undefined)).toMatchObject({ link: { canIsolate: false }, agent: { isOutdated: true } });
   expect((await hosts.own()).canIsolate).toBe(true);
   expect(warnings).toEqual(["kept agent host is outdated, restart it"]);
 });

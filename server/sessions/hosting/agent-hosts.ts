@@ -1,13 +1,13 @@
 import { spawn } from "node:child_process";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { HostedAgent } from "../../../generated/gateway/types.ts";
+import type { AgentConfig, HostedAgent } from "../../../generated/gateway/types.ts";
 import type { Podium } from "../../agents/podium/podium.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
 import { podiumVariables } from "../../core/config/podium.ts";
 import type { HostLink } from "./host-link.ts";
 import { HostSockets, KEPT } from "./host-sockets.ts";
-import { isolationDigest } from "./start-digests.ts";
+import { entryDigest, isolationDigest } from "./start-digests.ts";
 
 const PROGRAM = fileURLToPath(new URL("./host-entry.js", import.meta.url));
 
@@ -67,16 +67,17 @@ export class AgentHosts {
   /**
    * Returns the agent of a session that has outlived its gateway, once; null if there is none.
    *
-   * @param isolation rules for the session's sandbox. An agent that has started with others is outdated.
+   * An agent that has started with another entry, or with other rules for its sandbox, is outdated.
    */
-  take(sessionId: string, isolation: Isolation | undefined): FormerAgent | null {
+  take(sessionId: string, entry: AgentConfig | null, isolation: Isolation | undefined): FormerAgent | null {
     const link = this.#linkOf(sessionId);
     const agent = link?.former.get(sessionId);
     if (link === undefined || agent === undefined) return null;
     link.former.delete(sessionId);
     // Other agent hosts can only have the remains of earlier agents.
     this.discard(sessionId);
-    return { link, agent: agent.isolation === isolationDigest(isolation) ? agent : { ...agent, isOutdated: true } };
+    const isCurrent = entry !== null && agent.entry === entryDigest(entry, process.env) && agent.isolation === isolationDigest(isolation);
+    return { link, agent: isCurrent ? agent : { ...agent, isOutdated: true } };
   }
 
   /** Ends the agent of a session that does not continue with it. No-op if there is none. */

@@ -18,7 +18,7 @@ import { OpenCalls, outcomeOf } from "./calls.ts";
 import { remoteHost } from "./client-calls.ts";
 import { HeldInputs } from "./held-inputs.ts";
 import { type Call, END_AGENT, type FromHost, type SentEnvironment, type StartOrder, type ToHost } from "./host-protocol.ts";
-import { isolationDigest } from "./start-digests.ts";
+import { entryDigest, isolationDigest } from "./start-digests.ts";
 
 /** Interval of checks whether an agent that was killed has ended, in ms. */
 const END_MS = 10;
@@ -112,6 +112,7 @@ export class HostedSession {
       isStopping: this.#isStopping,
       ...(this.#isOutdated ? { isOutdated: true } : {}),
       ...(this.#isolation === undefined ? {} : { isolation: this.#isolation }),
+      entry: entryDigest(this.#order.entry, process.env),
       steered: this.#steered,
       asking: [...this.#asking],
     };
