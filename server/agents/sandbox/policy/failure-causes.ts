@@ -40,6 +40,10 @@ export const FAILURES = {
     cause: "The kernel does not permit user namespaces, or their limit is reached.",
     remedy: "Raise the sysctl user.max_user_namespaces, set kernel.unprivileged_userns_clone to 1 if it exists, and restart the gateway.",
   },
+  root: {
+    cause: "The gateway runs as root without the capability that root needs to create a user namespace.",
+    remedy: "Run it as another user, in a container for example with --user 1000:1000.",
+  },
   bubblewrap: {
     cause: "Bubblewrap has failed to start a sandbox.",
     remedy: "Correct the error that diminuendo doctor and the log show, and restart the gateway.",
@@ -55,6 +59,8 @@ const MESSAGES: readonly (readonly [RegExp, keyof typeof FAILURES])[] = [
   [/Unknown option --/, "old"],
   [/setuid/, "setuid"],
   [/setting up [ug]id map: Permission denied|Failed RTM_NEW(ADDR|LINK)|Failed to make \/ slave: Permission denied/, "appArmor"],
+  // Since Linux 5.12, only a process with CAP_SETFCAP can map the user 0.
+  [/setting up uid map: Operation not permitted/, "root"],
   [/Can't mount proc|setting up [ug]id map: Read-only file system/, "proc"],
   [/pivot_root.*Operation not permitted|NETLINK_ROUTE socket: Address family/, "seccomp"],
   [/ENOSPC|namespace failed: No space left|kernel does not support user namespaces/, "namespaces"],

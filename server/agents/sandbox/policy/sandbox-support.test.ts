@@ -10,6 +10,7 @@ const AUTO = readConfig({ SANDBOX: "auto" }).sandbox;
 
 test.each([
   ["setting up uid map: Permission denied", false, "appArmor"],
+  ["setting up uid map: Operation not permitted", true, "root"],
   ["loopback: Failed RTM_NEWADDR: Operation not permitted", false, "appArmor"],
   ["Failed to make / slave: Permission denied", true, "appArmor"],
   ["Can't mount proc on /newroot/proc: Operation not permitted", true, "proc"],
