@@ -52,7 +52,7 @@ test("a session whose turn has failed continues with a sign-in for everybody, an
 
   await page.goto(`${gateway.url}/settings/my-keys`);
   await page.getByRole("button", { name: "Add OPENAI_API_KEY" }).click();
-  await page.getByLabel("Value").fill("personal-key-own");
+  await page.locator("dialog textarea:focus").fill("personal-key-own");
   await page.getByRole("button", { name: "Save" }).click();
   await page.getByRole("button", { name: "Replace OPENAI_API_KEY" }).waitFor();
   await page.goto(session);

@@ -22,7 +22,7 @@ export function Dialog({ title, onClose, isForm = false, class: className = "", 
     const { current } = element;
     current?.showModal();
     // The browser has chosen the first button, which closes the dialog.
-    current?.querySelector<HTMLElement>("input:not([readonly])")?.focus();
+    current?.querySelector<HTMLElement>(":is(input, textarea):not([readonly])")?.focus();
     // The focus returns to where it was.
     return () => current?.close();
   }, []);
