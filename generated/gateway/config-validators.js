@@ -5209,7 +5209,7 @@ export const FromAgentHost = validate54;
 const schema97 = {"description":"Messages of an agent host to its gateway.","type":"object","required":["type"],"properties":{"type":{"enum":["hello","input","call","abort","result","warn","health"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/HostHello"},{"$ref":"spec://protocol/#/$defs/HostInput"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostAbort"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostWarning"},{"$ref":"spec://protocol/#/$defs/HostHealth"}],"$id":"spec://export/FromAgentHost"};
 const schema114 = {"description":"Services that agents of the host need. Sent whenever they change.","type":"object","properties":{"type":{"type":"string","const":"health"},"unavailable":{"description":"Base URLs of the services whose last requests have failed.","type":"array","items":{"type":"string"}}},"required":["type","unavailable"]};
 const schema98 = {"description":"First message on each connection.","type":"object","properties":{"type":{"type":"string","const":"hello"},"protocol":{"description":"Version of these messages. A gateway that knows another one ends the host.","type":"integer"},"agents":{"description":"Agents that wait for a gateway.","type":"array","items":{"$ref":"spec://protocol/#/$defs/HostedAgent"}},"canIsolate":{"description":"Whether the host gives agents their sandbox and their private home. Hosts of earlier versions leave it out, and get no new agents.","type":"boolean"}},"required":["type","protocol","agents"]};
-const schema99 = {"description":"An agent that waits for a gateway.","type":"object","properties":{"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The last turn that the agent was given; null if there was none.","anyOf":[{"$ref":"spec://protocol/#/$defs/TurnId"},{"type":"null"}]},"isRunning":{"description":"False if the agent has ended, and only its last reports are left. Hosts of earlier versions leave it out.","type":"boolean"},"isStopping":{"description":"Whether the turn is being stopped.","type":"boolean"},"isOutdated":{"description":"True if the agent has to be started again before the next turn, because its MCP servers have changed.","type":"boolean"},"isolation":{"description":"Digest of the rules of the agent's sandbox; absent without one. A gateway with other rules starts the agent again before the next turn.","type":"string"},"steered":{"description":"Number of times that users have steered the turn.","type":"integer"},"asking":{"description":"IDs of its questions and permission requests that have no answer.","type":"array","items":{"type":"string"}}},"required":["sessionId","turnId","isStopping","steered","asking"]};
+const schema99 = {"description":"An agent that waits for a gateway.","type":"object","properties":{"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The last turn that the agent was given; null if there was none.","anyOf":[{"$ref":"spec://protocol/#/$defs/TurnId"},{"type":"null"}]},"isRunning":{"description":"False if the agent has ended, and only its last reports are left. Hosts of earlier versions leave it out.","type":"boolean"},"isStopping":{"description":"Whether the turn is being stopped.","type":"boolean"},"isOutdated":{"description":"True if the agent has to be started again before the next turn, because its MCP servers have changed.","type":"boolean"},"isolation":{"description":"Digest of the rules of the agent's sandbox; absent without one. A gateway with other rules starts the agent again before the next turn.","type":"string"},"entry":{"description":"Digest of the agent's entry and the variables that it names. A gateway with others starts the agent again before the next turn.","type":"string"},"steered":{"description":"Number of times that users have steered the turn.","type":"integer"},"asking":{"description":"IDs of its questions and permission requests that have no answer.","type":"array","items":{"type":"string"}}},"required":["sessionId","turnId","isStopping","steered","asking"]};
 
 function validate56(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -5375,11 +5375,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.steered !== undefined){
-let data6 = data.steered;
+if(data.entry !== undefined){
 const _errs19 = errors;
-if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-validate56.errors = [{instancePath:instancePath+"/steered",schemaPath:"#/properties/steered/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+if(typeof data.entry !== "string"){
+validate56.errors = [{instancePath:instancePath+"/entry",schemaPath:"#/properties/entry/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs19 === errors;
@@ -5388,20 +5387,33 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.asking !== undefined){
-let data7 = data.asking;
+if(data.steered !== undefined){
+let data7 = data.steered;
 const _errs21 = errors;
-if(errors === _errs21){
-if(Array.isArray(data7)){
-var valid4 = true;
-const len0 = data7.length;
-for(let i0=0; i0<len0; i0++){
+if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
+validate56.errors = [{instancePath:instancePath+"/steered",schemaPath:"#/properties/steered/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+var valid0 = _errs21 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.asking !== undefined){
+let data8 = data.asking;
 const _errs23 = errors;
-if(typeof data7[i0] !== "string"){
+if(errors === _errs23){
+if(Array.isArray(data8)){
+var valid4 = true;
+const len0 = data8.length;
+for(let i0=0; i0<len0; i0++){
+const _errs25 = errors;
+if(typeof data8[i0] !== "string"){
 validate56.errors = [{instancePath:instancePath+"/asking/" + i0,schemaPath:"#/properties/asking/items/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid4 = _errs23 === errors;
+var valid4 = _errs25 === errors;
 if(!valid4){
 break;
 }
@@ -5412,10 +5424,11 @@ validate56.errors = [{instancePath:instancePath+"/asking",schemaPath:"#/properti
 return false;
 }
 }
-var valid0 = _errs21 === errors;
+var valid0 = _errs23 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -2980,7 +2980,7 @@ export interface CredentialsOperations<Call> {
    */
   readonly rotate: (input: CredentialsRotateInput, call: Call) => Promise<CredentialsRotateResult>;
 
-  /** Deletes a credential. Running agents keep its value until they end. */
+  /** Deletes a credential. Running agents keep its value until their turn ends. */
   readonly delete: (input: CredentialsDeleteInput, call: Call) => Promise<CredentialsDeleteResult>;
 }
 

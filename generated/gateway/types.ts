@@ -2771,6 +2771,8 @@ export interface HostedAgent {
   isOutdated?: boolean;
   /** Digest of the rules of the agent's sandbox; absent without one. A gateway with other rules starts the agent again before the next turn. */
   isolation?: string;
+  /** Digest of the agent's entry and the variables that it names. A gateway with others starts the agent again before the next turn. */
+  entry?: string;
   /** Number of times that users have steered the turn. */
   steered: number;
   /** IDs of its questions and permission requests that have no answer. */

@@ -144,7 +144,7 @@ interface Credentials {
     @body body: KeyRotation;
   } | Problem;
 
-  /** Deletes a credential. Running agents keep its value until they end. */
+  /** Deletes a credential. Running agents keep its value until their turn ends. */
   @delete
   @route("/{name}")
   @permission(Permission.credentialManage)

@@ -55,7 +55,7 @@ export const COMMANDS = [
       await resourceOf(rest, options).delete({ name });
       return {
         json: { name, deleted: true },
-        note: `Deleted ${oneLine(name, NAME_LENGTH)}. Running agents keep its value until they end.`,
+        note: `Deleted ${oneLine(name, NAME_LENGTH)}. Running agents keep its value until their turn ends.`,
       };
     },
   }),

@@ -15,7 +15,7 @@ export const credentialsText = {
   replaceTitle: (name: string) => `Replace the value of “${name}”`,
   delete: "Delete",
   deleteTitle: (name: string) => `Delete “${name}”?`,
-  deleteWhy: "Agents that need it can no longer start. Running ones keep its value until they end.",
+  deleteWhy: "Agents that need it can no longer start. Running ones keep its value until their turn ends.",
   cancel: "Cancel",
   actionsFor: (name: string) => `Actions for ${name}`,
   usedBy: (names: string) => `for ${names}`,

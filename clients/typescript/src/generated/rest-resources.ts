@@ -3376,7 +3376,7 @@ export class CredentialsRest {
   }
 
   /**
-   * Deletes a credential. Running agents keep its value until they end.
+   * Deletes a credential. Running agents keep its value until their turn ends.
    *
    * Requires `credential:manage`. `DELETE /api/v1/credentials/{name}`.
    */

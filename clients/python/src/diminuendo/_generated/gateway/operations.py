@@ -5450,7 +5450,7 @@ class CredentialsOperations:
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
     ) -> None:
-        """Deletes a credential. Running agents keep its value until they end.
+        """Deletes a credential. Running agents keep its value until their turn ends.
 
         `DELETE /api/v1/credentials/{name}`. Requires `credential:manage`.
 
