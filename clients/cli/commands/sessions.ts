@@ -89,7 +89,7 @@ export const COMMANDS = [
       const facts = columns([
         ["Status", session.archived ? "archived" : session.status],
         ["Agent", session.agentType],
-        ["Created", `${session.createdAt} by ${harmless(session.createdBy)}`],
+        ["Created", `${session.createdAt} by ${harmless(session.createdBy)}${session.isPersonal ? " (personal)" : ""}`],
         ["Updated", session.updatedAt],
         ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${cost.amount} ${cost.currency}`}`],
       ]);
@@ -161,8 +161,14 @@ function table(sessions: readonly Session[], width = Number.POSITIVE_INFINITY): 
     ...(width < WITH_AGENT ? [] : [agent]),
     name,
   ];
-  const rows = sessions.map(({ id, status, archived, agentType, updatedAt, name }) =>
-    rowOf(id, archived ? "archived" : status, updatedAt.slice(0, 16).replace("T", " "), agentType, oneLine(name, NAME_LENGTH)),
+  const rows = sessions.map(({ id, status, archived, agentType, updatedAt, name, isPersonal }) =>
+    rowOf(
+      id,
+      archived ? "archived" : status,
+      updatedAt.slice(0, 16).replace("T", " "),
+      agentType,
+      `${isPersonal ? "(personal) " : ""}${oneLine(name, NAME_LENGTH)}`,
+    ),
   );
   return columns([rowOf("ID", "STATUS", "UPDATED (UTC)", "AGENT", "NAME"), ...rows], width);
 }
