@@ -11,6 +11,7 @@ import type {
   TurnUsage,
 } from "#sdk";
 import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/view";
+import { failureText } from "../shared/failure-text.ts";
 import { type DiffLine, diffLines } from "../shared/line-diff.ts";
 import { withoutFence } from "../shared/without-fence.ts";
 import { fewLines, harmless, oneLine, type Style } from "./style.ts";
@@ -116,7 +117,8 @@ function linesOf(event: SessionItem, { activeTurn: turn, context }: Pick<Session
       return [...unfinished(turn, style), `${style("yellow", "Stopped.")} ${style("dim", `— ${usage(event.usage, context)}`)}`].join("\n");
     case "turn_error": {
       const advice = event.retryable ? " Running it again may succeed." : "";
-      return [...unfinished(turn, style), style("red", `The turn failed: ${harmless(event.message)} (${event.code})${advice}`)].join("\n");
+      const reason = harmless(failureText(event.message, turn));
+      return [...unfinished(turn, style), style("red", `The turn failed: ${reason} (${event.code})${advice}`)].join("\n");
     }
     case "session_state":
       return event.status === "error"

@@ -416,3 +416,11 @@ test("the work of a sub-agent is labelled, a notice has its own lines, and a tur
     "",
   ]);
 });
+
+test("a limit that fails a turn is printed once", () => {
+  const started = { type: "turn_started", text: "go", userId: "ann" };
+  const exceeded = { type: "sandbox.limit_exceeded", resource: "memory", limit: 1, killed: "sandbox", setting: "S", message: "Too much." };
+  const failed = { type: "turn_error", code: "AGENT_FAILED", message: "Too much. The agent exited.", retryable: false };
+  expect(printed([started, exceeded, failed])).toBe("> go  ann\n! Too much.\nThe turn failed: The agent exited. (AGENT_FAILED)\n");
+  expect(printed([started, failed])).toContain("The turn failed: Too much. The agent exited.");
+});

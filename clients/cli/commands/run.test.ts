@@ -55,3 +55,11 @@ test("Ctrl-C withdraws a queued turn, and stops it if it has just started", asyn
   late.connection.send(started(1, late.turn), stopped(2));
   expect(await late.command.result).toMatchObject({ code: "SIGINT" });
 });
+
+test("a script's log has the limit that fails a turn once", async () => {
+  const { command, connection, turn } = await accepted();
+  const limit = { type: "sandbox.limit_exceeded", resource: "memory", limit: 1, killed: "sandbox", setting: "S", message: "Too much." };
+  const error = { type: "turn_error", code: "AGENT_FAILED", message: "Too much. The agent exited.", retryable: false };
+  connection.send(started(1, turn), { ...delta(2), ...limit }, { ...delta(3), ...error });
+  expect(await command.result).toMatchObject({ errors: "! Too much.\nThe agent exited. (AGENT_FAILED)\n" });
+});

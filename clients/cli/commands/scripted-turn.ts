@@ -9,6 +9,7 @@ import {
   type TurnOptions,
 } from "#sdk";
 import { advance, EMPTY_VIEW, paragraphBreak, type SessionView, separatesText } from "#sdk/view";
+import { failureText } from "../../shared/failure-text.ts";
 import { EXIT, type ExitCode } from "../exit-codes.ts";
 import { reasonOf } from "../failure.ts";
 import { formatEvent } from "../format-event.ts";
@@ -78,7 +79,9 @@ export class ScriptedTurn {
     const end = await turn.ended;
     this.#endLine();
     if (this.#options.isJson) printJson({ ...resultOf(this.#session.id, this.#view.turns[0], end), context: this.#view.context });
-    else if (end.type === "turn_error" && !process.stderr.isTTY) process.stderr.write(`${harmless(end.message)} (${end.code})\n`);
+    else if (end.type === "turn_error" && !process.stderr.isTTY) {
+      process.stderr.write(`${harmless(failureText(end.message, this.#view.turns[0]))} (${end.code})\n`);
+    }
     this.#exit?.();
     return exitCodeOf(end);
   }

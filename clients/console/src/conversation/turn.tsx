@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { QuestionAnswered, QuestionRequested, TurnStarted } from "#sdk";
 import { type ThoughtItem, type ToolItem, type TurnView, textOf } from "#sdk/view";
+import { failureText } from "../../../shared/failure-text.ts";
 import { CopyButton } from "../content/code-block.tsx";
 import { Markdown } from "../content/markdown.tsx";
 import { MediaView } from "../content/media.tsx";
@@ -237,7 +238,7 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
       <div class="failure" role="note">
         <Icon name="alert" size={18} />
         <p>
-          {end.code === "GATEWAY_RESTARTED" ? text.gatewayRestarted : visibleText(end.message)}{" "}
+          {end.code === "GATEWAY_RESTARTED" ? text.gatewayRestarted : visibleText(failureText(end.message, turn))}{" "}
           {end.code === "AGENT_UNAVAILABLE" && onRepeat !== undefined && NEEDS_KEY.test(end.message) && (
             <Link to={{ page: "myKeys" }}>{text.useOwnKey}</Link>
           )}

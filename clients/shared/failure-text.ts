@@ -1,0 +1,11 @@
+import type { TurnView } from "#sdk/view";
+
+/** Returns the message of a turn's error without the exceeded limit at its start, if the turn already shows that as a note. Pure. */
+export function failureText(message: string, turn: Pick<TurnView, "items"> | null | undefined): string {
+  for (const item of turn?.items ?? []) {
+    if (item.type !== "note" || item.event.type !== "sandbox.limit_exceeded") continue;
+    const cause = `${item.event.message} `;
+    if (message.startsWith(cause)) return message.slice(cause.length);
+  }
+  return message;
+}
