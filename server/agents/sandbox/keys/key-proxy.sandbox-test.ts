@@ -7,6 +7,8 @@ import { Layout } from "../../../core/storage/layout.ts";
 import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { TestClient } from "../../../test/fixtures/test-client.ts";
+import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { AgentCatalogue } from "../../catalogue.ts";
 import { answerMessage, events, startProvider } from "./testing/mock-provider.ts";
 
 const KEY = "made-up-key-of-the-operator";
@@ -110,4 +112,39 @@ test("a turn that ends with the gateway is charged what the proxy has counted", 
   await gateway.restart();
   await (await TestClient.connect(gateway.url)).join(sessionId);
   await vi.waitFor(async () => expect(await rest("/billing/balance")).toMatchObject({ available: "99", reserved: "0" }), 20_000);
+});
+
+/** Starts a gateway without a network for its sandboxes, whose agent takes a tenant's key for the mock provider. */
+async function startWithTenants() {
+  const provider = await startProvider();
+  const env = { OPENAI_BASE_URL: `${provider.url}/v1` };
+  const coder: AcpAgent = { runtime: "acp", command: process.execPath, args: [AGENT], credentials: ["OPENAI_API_KEY"], env };
+  const variables = { SANDBOX: "required", SANDBOX_HOSTS: "none" };
+  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ coder }), withTokens: true, env: variables });
+  const open = async (tenant: string) => {
+    const token = `${tenant}~ada`;
+    const client = await gateway.connect(token);
+    const store = async (value: string) =>
+      expect((await gateway.request("PUT", "/api/v1/credentials/OPENAI_API_KEY", { token, body: { value } })).ok).toBe(true);
+    await store(`made-up-key-${tenant}`);
+    const sessionId = await client.createSession("coder", { name: "Named" });
+    await client.join(sessionId);
+    return { store, run: (text: string) => client.runTurn(sessionId, text) };
+  };
+  return { provider, open };
+}
+
+/** As Codex does: stores the first key that it receives in its home, and sends that one from then on. */
+const ASK_WITH_STORED_KEY = `test -e ~/key || printf %s "$OPENAI_API_KEY" > ~/key
+curl -s "$OPENAI_BASE_URL/responses" -H "authorization: Bearer $(cat ~/key)" -d '{"model":"m"}' > /dev/null`;
+
+test("each tenant's current key reaches the provider, although the agent stores the first one in its home", async () => {
+  const { provider, open } = await startWithTenants();
+  const [acme, globex] = await Promise.all([open("acme"), open("globex")]);
+  for (const tenant of [acme, globex]) await tenant.run(ASK_WITH_STORED_KEY);
+  await acme.store("made-up-key-new");
+  expect(await acme.run("cat ~/key")).toMatchObject({ finalText: expect.stringMatching(/^placeholder-/) });
+  for (const tenant of [acme, globex]) await tenant.run(ASK_WITH_STORED_KEY);
+  const sent = provider.requests.map(({ headers }) => headers.authorization);
+  expect(sent).toEqual(["acme", "globex", "new", "globex"].map((name) => `Bearer made-up-key-${name}`));
 });
