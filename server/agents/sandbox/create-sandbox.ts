@@ -3,15 +3,15 @@ import { withSignIns } from "../home/with-sign-ins.ts";
 import { NoSandbox } from "../process/no-sandbox.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentContext, AgentEvent, AgentProvisions } from "../runtime/agent-runtime.ts";
-import { hasModelKeys, replacedVariables } from "./keys/key-plan.ts";
+import { hasModelKeys, proxiedHosts, replacedVariables } from "./keys/key-plan.ts";
 import { KeyProxy } from "./keys/key-proxy.ts";
 import type { RequestMeter } from "./keys/request-meter.ts";
 import { LimitsPart } from "./limits/limits-part.ts";
-import { SessionNetwork } from "./network/session-network.ts";
+import { SessionNetwork, type SessionNetworkOptions } from "./network/session-network.ts";
 import { RunnerSandbox } from "./runner-sandbox.ts";
 import type { SandboxPart } from "./sandbox-part.ts";
 
-export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">, Partial<Pick<AgentContext, "mcpServers">> {
+export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">, Pick<SessionNetworkOptions, "mcpServers" | "withhold"> {
   /** The agent's entry in the catalogue; undefined for programs of the gateway itself. */
   readonly entry: AgentConfig | undefined;
   readonly provisions: AgentProvisions;
@@ -28,7 +28,7 @@ export function createSandbox(options: SandboxOptions): Sandbox {
   const parts: SandboxPart[] = [new LimitsPart(isolation, options)];
   const keys = { ...options, gateway: process.env };
   const isReplaced = (variable: string) => replacedVariables(keys).includes(variable);
-  if (!isolation.sharesNetwork) parts.push(new SessionNetwork({ ...options, isolation, isReplaced }));
+  if (!isolation.sharesNetwork) parts.push(new SessionNetwork({ ...options, isolation, isReplaced, proxiedHosts: proxiedHosts(keys) }));
   if (hasModelKeys(keys)) parts.push(new KeyProxy(keys));
   return withSignIns(new RunnerSandbox({ ...options, isolation, home, parts }), home, options.warn);
 }

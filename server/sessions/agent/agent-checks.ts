@@ -89,6 +89,9 @@ export class AgentChecks {
         provisions: provided,
         workspace,
         report: (event) => hosts.filter(event),
+        withhold: (notice) => {
+          hosts.withheld = notice;
+        },
         warn,
       });
       const context = contextOf({ sessionId: session.id, provisions: provided, sandbox, workspace, signal, settingsChanged });

@@ -209,6 +209,7 @@ export class AgentDriver {
     } catch (error) {
       outcome = { kind: "failed", ...this.#failureOf(error, "AGENT_FAILED") };
     }
+    if (outcome.kind === "failed" && this.#turn === turn && !this.#meter.hasAgentRequests) this.#sandboxReports.showWithheld();
     if (!this.#meter.isIdle) {
       const grace = outcome.kind === "complete" ? COMPLETE_GRACE_MS : STOP_GRACE_MS;
       const idle = this.#meter.whenIdle();
@@ -373,6 +374,7 @@ export class AgentDriver {
         meter: this.#meter,
         mcpServers: mcpServers(),
         report: (event) => this.#sandboxReports.report(event),
+        withhold: (notice) => this.#sandboxReports.withhold(notice),
       }),
       mcpServers: mcpServers(),
       host: () => (isCurrent() && this.#turn !== undefined ? hostOf(this.#turn.turnId) : null),

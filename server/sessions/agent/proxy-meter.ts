@@ -72,6 +72,11 @@ export class ProxyMeter implements RequestMeter {
     return this.#running.size + this.#waiting === 0;
   }
 
+  /** Whether the agent has sent a request of its own through the proxy since the last turn ended. */
+  get hasAgentRequests(): boolean {
+    return this.#hasAgentRequests;
+  }
+
   /** Whether there are requests or tokens that no turn accounts for. */
   get needsTurn(): boolean {
     return this.#account === null && (!this.isIdle || this.#counted !== null);

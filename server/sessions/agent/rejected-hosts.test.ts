@@ -36,4 +36,23 @@ test("a failed start names the host that was rejected, and the next start does n
   expect(reports.explainStart(failure).message).toBe(`${"x".repeat(493)}… A. B.`);
   expect(reports.explainStart(failure)).toEqual(failure);
   expect(reports.takeHeld()).toEqual([]);
+  reports.withhold({ type: "agent.notice", severity: "warning", title: "C.", description: "D.", code: "HOST_NOT_PERMITTED", host: "c" });
+  expect(reports.takeHeld()).toEqual([]);
+  expect(reports.explainStart(failure).message).toMatch(/… C\. D\.$/);
+});
+
+test("a withheld host is shown only on request, and only in its own turn", () => {
+  const shown: AgentEvent[] = [];
+  const reports = new SandboxReports(
+    () => ({ emit: (event) => void shown.push(event) }),
+    () => expect.unreachable(),
+  );
+  const notice = { type: "agent.notice", severity: "warning", title: "", code: "HOST_NOT_PERMITTED", host: "a" } as const;
+  reports.withhold(notice);
+  reports.flush();
+  reports.showWithheld();
+  reports.withhold(notice);
+  expect(shown).toEqual([]);
+  reports.showWithheld();
+  expect(shown).toEqual([notice]);
 });

@@ -6,6 +6,8 @@ import { truncate } from "../../core/security/error-message.ts";
 /** Maximum number of rejected hosts that a turn names. */
 const MAX_HOSTS = 5;
 
+export type Notice = Extract<AgentEvent, { type: "agent.notice" }>;
+
 const FURTHER: AgentEvent = {
   type: "agent.notice",
   severity: "warning",
@@ -14,29 +16,32 @@ const FURTHER: AgentEvent = {
   description: `A turn shows only the first ${MAX_HOSTS}.`,
 };
 
-export function isRejectedHost(event: AgentEvent): event is Extract<AgentEvent, { type: "agent.notice" }> & { code: string } {
+export function isRejectedHost(event: AgentEvent): event is Notice & { code: string } {
   return event.type === "agent.notice" && event.code === "HOST_NOT_PERMITTED";
 }
 
 /** The hosts whose rejection one turn has shown. Programs retry, and may try any number of hosts. */
 export class RejectedHosts {
   readonly #shown = new Set<string | undefined>();
-  /** Text of the latest host that was shown. */
-  #latest: string | undefined;
+  /** The latest host that was shown. */
+  #latest: Notice | undefined;
+  /** The latest host that only a failure shows. */
+  withheld: Notice | undefined;
 
   /** Returns the event to show in place of the given one; null for none. */
   filter(event: AgentEvent): AgentEvent | null {
     if (!isRejectedHost(event)) return event;
     if (this.#shown.has(event.host) || this.#shown.size > MAX_HOSTS) return null;
     if (this.#shown.add(event.host).size > MAX_HOSTS) return FURTHER;
-    this.#latest = `${event.title} ${event.description}`;
+    this.#latest = event;
     return event;
   }
 
   /** Adds the latest host to the failure of a start or a check, which has no turn to show it. The agent may have needed the host. */
   explain<Failure extends TurnFailure>(failure: Failure): Failure {
-    if (this.#latest === undefined) return failure;
-    const host = truncate(this.#latest, LIMITS.errorMessageLength / 2);
+    const notice = this.#latest ?? this.withheld;
+    if (notice === undefined) return failure;
+    const host = truncate(`${notice.title} ${notice.description}`, LIMITS.errorMessageLength / 2);
     return { ...failure, message: `${truncate(failure.message, LIMITS.errorMessageLength - host.length - 1)} ${host}` };
   }
 }

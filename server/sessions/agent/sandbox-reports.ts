@@ -3,7 +3,7 @@ import type { AgentEvent, TurnOutput } from "../../agents/runtime/agent-runtime.
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
 import type { ExceededLimit } from "../../agents/sandbox/limits/exceeded-limit.ts";
 import { truncate } from "../../core/security/error-message.ts";
-import { isRejectedHost, RejectedHosts } from "./rejected-hosts.ts";
+import { isRejectedHost, type Notice, RejectedHosts } from "./rejected-hosts.ts";
 
 /** Maximum number of events that wait for a turn. */
 const MAX_HELD = 20;
@@ -32,6 +32,17 @@ export class SandboxReports {
     if (turn !== undefined) turn.emit(event);
     else if (event.type === "sandbox.limit_exceeded") this.#reportLimit(event);
     else this.#held = [...this.#held, event].slice(-MAX_HELD);
+  }
+
+  /** Keeps the rejection of a provider's host for the failure of the running turn, else of the start or the next turn. */
+  withhold(notice: Notice): void {
+    this.#hosts[this.#turn() === undefined ? "next" : "running"].withheld = notice;
+  }
+
+  /** Shows the withheld host, unless a limit explains the failure. Call it when the running turn fails without having reached its model. */
+  showWithheld(): void {
+    const { withheld } = this.#hosts.running;
+    if (withheld !== undefined && this.#lastKill === undefined) this.report(withheld);
   }
 
   /** Passes the held events on. Call it when a turn has started. */

@@ -148,10 +148,17 @@ export function hasModelKeys(sources: KeySources): boolean {
 
 /** Returns the variables with a base URL that the proxy replaces for an agent. Pure. */
 export function replacedVariables(sources: KeySources): string[] {
+  return providersWithKey(sources).flatMap(({ urlVariables }) => urlVariables);
+}
+
+/** Returns the hosts of the providers whose key the proxy holds for an agent. Pure. */
+export function proxiedHosts(sources: KeySources): string[] {
+  return providersWithKey(sources).map(({ defaultUrl }) => new URL(defaultUrl).hostname);
+}
+
+function providersWithKey(sources: KeySources): Provider[] {
   const [, environment] = environmentsOf(sources);
-  return PROVIDERS.filter(({ keyVariables }) => keyVariables.some((name) => environment[name]?.trim())).flatMap(
-    ({ urlVariables }) => urlVariables,
-  );
+  return PROVIDERS.filter(({ keyVariables }) => keyVariables.some((name) => environment[name]?.trim()));
 }
 
 /** Variables that a person's own keys or sign-in replace, and those among them that the agent does not receive. */

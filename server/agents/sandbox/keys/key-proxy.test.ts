@@ -10,7 +10,7 @@ import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { readHomeFile, writeHomeFile } from "../../home/home-files.ts";
 import { type AgentEvent, type AgentProvisions, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
 import { prefersSignIn } from "./inherited-config.ts";
-import { hasProxiedKey } from "./key-plan.ts";
+import { hasProxiedKey, proxiedHosts } from "./key-plan.ts";
 import { KeyProxy } from "./key-proxy.ts";
 import { planKeys } from "./plan-keys.ts";
 import { answerMessage, events, startProvider } from "./testing/mock-provider.ts";
@@ -292,4 +292,9 @@ test("an agent is metered if it has a key of its own provider, and no sign-in of
   expect(hasProxiedKey(claude("OPENAI_API_KEY"), { ANTHROPIC_API_KEY: KEY }, null)).toBe(false);
   expect(hasProxiedKey(claude("OPENAI_API_KEY"), {}, { replaced: own, withheld: [] })).toBe(true);
   expect(hasProxiedKey(claude("ANTHROPIC_API_KEY"), {}, { replaced: own, withheld: own })).toBe(false);
+});
+
+test("only the hosts of providers with a key count as reached through the proxy", () => {
+  const provisions = { environment: { ANTHROPIC_API_KEY: "made-up", OPENAI_API_KEY: "" } };
+  expect(proxiedHosts({ entry: undefined, provisions, gateway: {} })).toEqual(["api.anthropic.com"]);
 });

@@ -4,7 +4,7 @@ import { createServer as createHttpServer, type RequestListener } from "node:htt
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { type AgentEvent, NO_PROVISIONS } from "../../runtime/agent-runtime.ts";
 import { testIsolation } from "../testing/test-sandbox.ts";
@@ -104,6 +104,15 @@ test("the program and the session learn the same about a rejected host, unless i
   expect(await send("CONNECT ab.chatgpt.com:443 HTTP/1.1\r\n\r\n")).toContain(" 403 ");
   const notice = { type: "agent.notice", code: "HOST_NOT_PERMITTED", description };
   expect(events).toMatchObject(["site.example:443", "site.example:80"].map((host) => ({ ...notice, host })));
+});
+
+test("the rejection of a host that the agent reaches through the key proxy is logged and withheld", async () => {
+  const [withhold, warn] = [vi.fn(), vi.fn()];
+  const { send, events } = await openNetwork(["none"], { proxiedHosts: ["site.example"], withhold, warn });
+  expect(await send("CONNECT site.example:443 HTTP/1.1\r\n\r\n")).toContain(" 403 ");
+  expect(events).toEqual([]);
+  expect(withhold.mock.calls).toMatchObject([[{ code: "HOST_NOT_PERMITTED", host: "site.example:443" }]]);
+  expect(warn.mock.calls).toEqual([["sandbox rejected a host", { host: "site.example:443" }]]);
 });
 
 test.each([

@@ -29,6 +29,10 @@ export interface SessionNetworkOptions extends Pick<AgentContext, "warn"> {
   /** MCP servers of the editor that has opened the session. */
   readonly mcpServers?: readonly McpServer[];
   readonly report: (event: AgentEvent) => void;
+  /** Hosts of the providers that the agent reaches through the key proxy. Agents also try them directly, and work without. */
+  readonly proxiedHosts?: readonly string[];
+  /** Receives the rejection of such a host in place of `report`, because only a failure needs it. */
+  readonly withhold?: (notice: HostRejectedError["notice"]) => void;
   /** See `namedEndpoints`. */
   readonly isReplaced?: (variable: string) => boolean;
   /** The gateway's environment. */
@@ -106,8 +110,9 @@ export class SessionNetwork implements SandboxPart {
   }
 
   #rejected({ endpoint, notice }: HostRejectedError): void {
-    const { entry, report, warn } = this.#options;
-    if (!(entry && knownAgentOf(entry)?.optionalHosts?.includes(endpoint.host))) report(notice);
+    const { entry, proxiedHosts, withhold, report, warn } = this.#options;
+    if (proxiedHosts?.includes(endpoint.host)) withhold?.(notice);
+    else if (!(entry && knownAgentOf(entry)?.optionalHosts?.includes(endpoint.host))) report(notice);
     const host = formatEndpoint(endpoint);
     if (this.#logged.has(host) || this.#logged.size >= MAX_LOGGED) return;
     this.#logged.add(host);
