@@ -35,6 +35,7 @@ export class CreditLedger {
       reserve: ({ turnId, userId }, total, least = total) =>
         this.#reserve({ turnId, userId, tenantId, sessionId, total, least }, total === step),
       cost: (usage: TurnUsage | null) => turnCost(pricing, usage),
+      isCharged: async (turnId) => (await this.#state({ turnId, userId: "", tenantId, sessionId, total: 0, least: 0 })).isCharged === 1,
       release: async (turnId) => void (await this.#storage.transact(registryOf(tenantId), releaseTurn(sessionId, turnId, this.#now()))),
     };
   }

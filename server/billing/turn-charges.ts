@@ -43,6 +43,8 @@ export interface TurnCredits {
   reserve(turn: ChargedTurn, total: number, least?: number): Promise<ReservedCredits | null>;
   /** Returns the cost of a turn. `usage` is null if the agent reported nothing. */
   cost(usage: TurnUsage | null): TurnCost;
+  /** Returns `ReservedCredits.isCharged` of a turn, also after its credits were released. Absent if the agent has no price. */
+  isCharged?(turnId: string): Promise<boolean>;
   /** Releases all credits reserved for a turn that will not run. */
   release(turnId: string): Promise<void>;
 }
@@ -125,6 +127,12 @@ export class TurnCharges {
     // The usage of many requests says nothing about what the next one may cost.
     account.spent = this.#options.credits.cost(usage).total;
     this.#use(account, usage);
+  }
+
+  /** Adds the cost to the usage of a turn that ended with a former gateway. Reserves nothing. */
+  async priced(turnId: string, usage: TurnUsage): Promise<TurnUsage> {
+    const { credits } = this.#options;
+    return credits.isCharged === undefined ? usage : withCost(usage, credits.cost(usage), await credits.isCharged(turnId));
   }
 
   /** Releases the credits of a turn that will not run. */
@@ -259,10 +267,7 @@ export class TurnCharges {
   }
 
   #final(account: Account, usage: TurnUsage): TurnUsage {
-    const { total, models } = this.#costOf(account);
-    const priced = (micros: number) => (account.isCharged ? { credits: fromMicros(micros) } : { unchargedCredits: fromMicros(micros) });
-    if (models === undefined || usage.models === undefined) return { ...usage, ...priced(total) };
-    return { ...usage, models: usage.models.map((model, index) => ({ ...model, ...priced(models[index] ?? 0) })), ...priced(total) };
+    return withCost(usage, this.#costOf(account), account.isCharged);
   }
 
   /** A turn that never reached the agent is free, and so is one that the agent has started by itself without reporting any usage. */
@@ -270,4 +275,10 @@ export class TurnCharges {
     if (usage === null && (startedByAgent || !isPrompted)) return { total: 0 };
     return this.#options.credits.cost(usage);
   }
+}
+
+function withCost(usage: TurnUsage, { total, models }: TurnCost, isCharged: boolean): TurnUsage {
+  const priced = (micros: number) => (isCharged ? { credits: fromMicros(micros) } : { unchargedCredits: fromMicros(micros) });
+  if (models === undefined || usage.models === undefined) return { ...usage, ...priced(total) };
+  return { ...usage, models: usage.models.map((model, index) => ({ ...model, ...priced(models[index] ?? 0) })), ...priced(total) };
 }

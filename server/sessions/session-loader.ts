@@ -7,12 +7,14 @@ import { StagedRestore } from "../files/workspace/staged-restore.ts";
 import type { Query } from "./history/history.ts";
 import { readOpenTurn } from "./history/read-open-turn.ts";
 import { readRunningTurn } from "./hosting/read-running-turn.ts";
+import { readUnloggedUsage } from "./hosting/usage-record.ts";
 import { SessionLog } from "./log/session-log.ts";
 import type { SessionBuilder, SessionBuilderOptions } from "./session-builder.ts";
 import { sessionNotFound } from "./session-not-found.ts";
 import type { SessionOwners } from "./session-owners.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { incompleteForks, readSession, type StoredSession } from "./session-store.ts";
+import type { OpenTurn } from "./state/open-turn.ts";
 
 export interface SessionLoaderOptions extends Pick<SessionBuilderOptions, "storage" | "hosts" | "catalogue" | "logger"> {
   /** Returns the rules of an agent's sandbox. Omitted if there are no sandboxes. */
@@ -74,10 +76,21 @@ export class SessionLoader {
         open === null ? null : { ...(await readRunningTurn(query)), work: open.work, requests: open.requests as PendingRequest[] };
       await runtime.continue(former, turn);
     } else {
-      runtime.recover(open);
+      runtime.recover(open && (await this.#withUnloggedUsage(runtime, open)));
     }
     runtime.resume();
     return runtime;
+  }
+
+  /** Adds what the key proxy has counted after the loss of the turn's gateway. */
+  async #withUnloggedUsage(runtime: SessionRuntime, turn: OpenTurn): Promise<OpenTurn> {
+    const { storage, logger } = this.#options;
+    const sessionId = runtime.record.id;
+    const usage = await readUnloggedUsage(storage.layout.usageRecord(sessionId), turn).catch((error: unknown) => {
+      logger.warn({ sessionId, error }, "reading the recorded usage of a turn failed");
+      return null;
+    });
+    return usage === null ? turn : { ...turn, usage: await runtime.priced(turn.turnId, usage) };
   }
 
   /** Does for a session that was claimed what `settleAll` does for all. @throws GatewayError SESSION_NOT_FOUND for an incomplete fork */

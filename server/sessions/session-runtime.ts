@@ -1,7 +1,7 @@
 import type { McpServer } from "@agentclientprotocol/sdk";
 import type { RunTurnReceived } from "../../generated/gateway/handlers.ts";
 import type { DurableEventBody } from "../../generated/gateway/serializers.ts";
-import type { AgentCommand, ModelUsage, QueuedTurn, StateSnapshot } from "../../generated/gateway/types.ts";
+import type { AgentCommand, ModelUsage, QueuedTurn, StateSnapshot, TurnUsage } from "../../generated/gateway/types.ts";
 import type { AgentSettings } from "../agents/runtime/agent-settings.ts";
 import { type CreditNeed, TurnCharges, type TurnCredits } from "../billing/turn-charges.ts";
 import type { Logger } from "../core/observability/logger.ts";
@@ -204,6 +204,11 @@ export class SessionRuntime {
   get isSettled(): boolean {
     const idle = isDown(this.#loop.state) && this.#loop.state.active === null;
     return idle && this.#change === null && this.#intake.recording === 0 && this.log.committedSeq === this.log.lastSeq;
+  }
+
+  /** See `TurnCharges.priced`. */
+  priced(turnId: string, usage: TurnUsage): Promise<TurnUsage> {
+    return this.#charges.priced(turnId, usage);
   }
 
   /** Ends the turn that a restart of the gateway interrupted. */

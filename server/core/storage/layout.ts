@@ -182,6 +182,11 @@ export class Layout {
     return join(this.session(sessionId), "agent.json");
   }
 
+  /** Usage that the key proxy has counted in a turn while no gateway committed it. */
+  usageRecord(sessionId: string): string {
+    return join(this.session(sessionId), "usage.json");
+  }
+
   /** Random part of the placeholders that the programs of a session have in place of model keys. */
   keyPlaceholder(sessionId: string): string {
     return join(this.session(sessionId), "key-placeholder");

@@ -190,6 +190,7 @@ export class AgentDriver {
     this.#meter.begin({
       // A turn that the agent has started also runs if its reservation was rejected, until it is stopped.
       covered: startedBy === "agent" ? 0 : toMicros(this.#options.agent.entry?.pricing?.reserve ?? "0"),
+      startedByAgent: startedBy === "agent",
       cover: (need) => turn.waitFor(this.#options.cover(turnId, need)),
       emit: (event) => turn.emitCounted(event),
     });
@@ -216,6 +217,8 @@ export class AgentDriver {
       await Promise.race([idle, this.#hurry.promise.then(() => waitAtMost(idle, grace))]);
       if (this.#turn !== turn) return;
     }
+    // A failed turn is free without usage.
+    if (this.#turn === turn && (outcome.kind !== "failed" || this.#stoppedTurnId === turnId)) this.#meter.reportUnused();
     this.#isComplete = outcome.kind === "complete" && this.#stoppedTurnId !== turnId;
     await this.#endTurn(turn, { kind: "finished", turnId, outcome });
     this.#startIdleTimer();
@@ -259,7 +262,9 @@ export class AgentDriver {
     const capture = this.#captureStop;
     setTimeout(() => capture.abort(), timeoutMs + CAPTURE_GRACE_MS).unref();
     this.#stopTimer = setTimeout(() => {
-      if (this.#turn?.turnId === turnId) void this.#endTurn(this.#turn, { kind: "stop_timed_out", turnId });
+      if (this.#turn?.turnId !== turnId) return;
+      this.#meter.reportUnused();
+      void this.#endTurn(this.#turn, { kind: "stop_timed_out", turnId });
     }, timeoutMs);
   }
 

@@ -3,7 +3,7 @@ import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { AgentEvent } from "../../agents/runtime/agent-runtime.ts";
 import { addReported, MAX_MODELS, type ReportedUsage } from "../../agents/runtime/token-counts.ts";
 import { KeyProxyError } from "../../agents/sandbox/keys/proxy-error.ts";
-import type { MeteredRequest, RecordUsage, RequestMeter } from "../../agents/sandbox/keys/request-meter.ts";
+import type { AgentRoute, MeteredRequest, RecordUsage, RequestMeter } from "../../agents/sandbox/keys/request-meter.ts";
 import { requestCost, turnCost } from "../../billing/credits.ts";
 import type { CreditNeed } from "../../billing/turn-charges.ts";
 
@@ -22,6 +22,8 @@ export type UsageEvent = Extract<AgentEvent, { type: "usage.updated" }>;
 export interface MeteredTurn {
   /** Credits that are known to be reserved, in millionths. */
   readonly covered: number;
+  /** Such a turn is free without usage. */
+  readonly startedByAgent?: boolean;
   /** See `TurnCharges.cover`. */
   cover(need: CreditNeed): Promise<number>;
   emit(event: UsageEvent): void;
@@ -58,6 +60,7 @@ export class ProxyMeter implements RequestMeter {
   #counted: ReportedUsage | null = null;
   /** Whether those requests include the agent's own. Its reports are then not charged. */
   #hasAgentRequests = false;
+  #route: AgentRoute = "unknown";
   #waiting = 0;
   #isClosed = false;
   /** Admits one request at a time, so that each sees the reservations of the others. */
@@ -94,9 +97,22 @@ export class ProxyMeter implements RequestMeter {
     this.#change();
   }
 
-  /** Admits requests again after `close`. */
+  /** Admits requests again after `close`, for another agent. */
   open(): void {
     this.#isClosed = false;
+    this.#route = "unknown";
+  }
+
+  setRoute(route: AgentRoute): void {
+    this.#route = route;
+  }
+
+  /** Reports that the running turn has used no tokens, if it has no usage and its agent uses the proxy. */
+  reportUnused(): void {
+    const isMetered = this.#route === "proxy" || (this.#route === "unknown" && this.#hasAgentRequests);
+    if (!isMetered || this.#counted !== null || this.#account?.reported !== null || this.#account.turn.startedByAgent) return;
+    this.#hasAgentRequests = true;
+    this.#emit();
   }
 
   /** Rejects further requests, and cuts off the running ones. Resolves when a turn has their tokens, or if none can start. */

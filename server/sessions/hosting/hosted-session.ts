@@ -19,6 +19,7 @@ import { remoteHost } from "./client-calls.ts";
 import { HeldInputs } from "./held-inputs.ts";
 import { type Call, END_AGENT, type FromHost, type SentEnvironment, type StartOrder, type ToHost } from "./host-protocol.ts";
 import { entryDigest, isolationDigest } from "./start-digests.ts";
+import { UsageRecord } from "./usage-record.ts";
 
 /** Interval of checks whether an agent that was killed has ended, in ms. */
 const END_MS = 10;
@@ -47,6 +48,7 @@ export class HostedSession {
   readonly #options: HostedSessionOptions;
   readonly #driver: AgentDriver;
   readonly #inputs: HeldInputs;
+  readonly #usage: UsageRecord;
   readonly #calls = new OpenCalls();
   readonly #clients = new Map<string, HostClientAbilities>();
   readonly #asking = new Set<string>();
@@ -70,6 +72,7 @@ export class HostedSession {
     this.#options = options;
     this.#order = options.order;
     this.#inputs = new HeldInputs((n, input) => send({ type: "input", sessionId, n, input }));
+    this.#usage = new UsageRecord(layout.usageRecord(sessionId), this.#inputs, (error) => this.#warn("recording usage failed", error));
     this.#agent = this.#agentOf(options.order);
     this.#driver = new AgentDriver({
       agent: this.#agent,
@@ -167,6 +170,7 @@ export class HostedSession {
   /** The gateway is gone. */
   detach(): void {
     this.#inputs.detach();
+    if (!this.#inputs.isEmpty) void this.#usage.save();
   }
 
   /** Ends the agent, as no gateway needs it any more. */
@@ -257,6 +261,9 @@ export class HostedSession {
     else if (input.kind === "commands") this.#commands = input.commands;
     else if (input.kind === "ask") this.#asking.add(input.request.requestId);
     this.#inputs.add(input);
+    if (input.kind === "update" && input.event.type === "usage.updated" && input.event.meteredByProxy !== undefined) {
+      this.#usage.update(input.event.turnId, input.event);
+    }
   }
 
   #agentOf({ entry }: StartOrder): DrivenAgent {

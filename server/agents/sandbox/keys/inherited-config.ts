@@ -119,8 +119,12 @@ export function baseUrlsOf(inherited: InheritedConfig): Environment {
 /** Whether a known agent reaches its model by a sign-in, although it has a key. */
 export async function prefersSignIn(sources: ConfigSources): Promise<boolean> {
   const agent = sources.entry && knownAgentOf(sources.entry);
-  if (agent?.preferredSignIn === undefined) return false;
-  const inherited = await readConfig(agent, sources);
+  return agent?.preferredSignIn !== undefined && usesSignIn(await readConfig(agent, sources));
+}
+
+/** Like `prefersSignIn`, for settings that were read. Pure. */
+export function usesSignIn(inherited: InheritedConfig): boolean {
+  const { agent } = inherited;
   const table = agent.providerConfig && selectedTable(agent.providerConfig, merge(inherited.files, inherited.given ?? {}));
   return inherited.hasPreferredSignIn && keysOfTable(table ?? {}, inherited).length === 0;
 }

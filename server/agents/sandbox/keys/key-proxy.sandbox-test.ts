@@ -9,6 +9,7 @@ import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { TestClient } from "../../../test/fixtures/test-client.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { AgentCatalogue } from "../../catalogue.ts";
+import { runningWith } from "../../process/testing/processes.ts";
 import { answerMessage, events, startProvider } from "./testing/mock-provider.ts";
 
 const KEY = "made-up-key-of-the-operator";
@@ -24,11 +25,11 @@ const ASK_ENDLESSLY = `${ASK.replace('"m"', '"endless"')} -N`;
 async function start(pricing: AgentPricing, grant: string, fields: Partial<AcpAgent> = {}) {
   const begun = events({ type: "message_start", message: { usage: { input_tokens: 1000, output_tokens: 50 } } });
   const provider = await startProvider((response, { body }) =>
-    body.includes("endless") ? response.write(begun) : answerMessage(response),
+    body.includes("endless") ? response.write(begun) : body.includes("rejected") ? response.writeHead(401).end() : answerMessage(response),
   );
   const folder = await temporaryFolder();
-  const env = { ANTHROPIC_BASE_URL: provider.url, CHECK: ASK };
-  const coder = { runtime: "acp", command: process.execPath, args: [AGENT], passEnv: ["ANTHROPIC_API_KEY"], env, pricing, ...fields };
+  const env = { ANTHROPIC_BASE_URL: provider.url, CHECK: ASK, ...fields.env };
+  const coder = { runtime: "acp", command: process.execPath, args: [AGENT], passEnv: ["ANTHROPIC_API_KEY"], pricing, ...fields, env };
   const AGENTS_FILE = join(folder, "agents.json");
   await writeFile(AGENTS_FILE, JSON.stringify({ coder }));
   const variables = { AGENTS_FILE, SANDBOX: "required", ANTHROPIC_API_KEY: KEY, CREDIT_GRANTS: "tenant" };
@@ -147,4 +148,34 @@ test("each tenant's current key reaches the provider, although the agent stores 
   for (const tenant of [acme, globex]) await tenant.run(ASK_WITH_STORED_KEY);
   const sent = provider.requests.map(({ headers }) => headers.authorization);
   expect(sent).toEqual(["acme", "globex", "new", "globex"].map((name) => `Bearer made-up-key-${name}`));
+});
+
+test("a turn whose request is rejected costs no tokens, and one that may have gone round the proxy costs `unreported`", async () => {
+  const { client, sessionId } = await start({ ...PRICING, turn: "0.1" }, "100", { env: { REPORTS_NOTHING: "1" } });
+  const usage = { inputTokens: 0, outputTokens: 0, credits: "0.1", meteredByProxy: true };
+  expect(await client.runTurn(sessionId, ASK.replace('"m"', '"rejected"'))).toMatchObject({ type: "turn_complete", usage });
+  expect(await client.runTurn(sessionId, "true")).toMatchObject({ usage: { credits: "5" } });
+});
+
+test.each([
+  ["after", `${ASK};`, 3],
+  ["before", "", 2],
+])("tokens are charged once if the gateway is killed %s the first request, and the agent host later", async (_when, first, count) => {
+  const { provider, gateway, rest, client, sessionId, workspace } = await start(PRICING, "100");
+  const text = `${first} touch begun; until test -e away; do sleep 0.02; done; ${ASK}; ${ASK}; sleep 60`;
+  await client.request({ type: "run_turn", sessionId, text }, "ack");
+  await vi.waitFor(() => readFile(join(workspace, "begun")), 20_000);
+  await client.next("session_state", ({ status }) => status === "running");
+  const hosts = runningWith(gateway.dataDir);
+  expect(hosts).toHaveLength(1);
+  await gateway.kill();
+  await writeFile(join(workspace, "away"), "");
+  const record = new Layout(gateway.dataDir).usageRecord(sessionId);
+  await vi.waitFor(async () => expect(await readFile(record, "utf8")).toContain(`"inputTokens":${count}000`), 20_000);
+  for (const pid of hosts) process.kill(pid, "SIGKILL");
+  await gateway.restart();
+  await (await TestClient.connect(gateway.url)).join(sessionId);
+  const balance = { available: String(100 - count), reserved: "0" };
+  await vi.waitFor(async () => expect(await rest("/billing/balance")).toMatchObject(balance), 20_000);
+  expect(provider.requests).toHaveLength(count);
 });

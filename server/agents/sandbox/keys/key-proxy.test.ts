@@ -23,11 +23,12 @@ async function open(fields: Partial<AcpAgent>, provided: Partial<AgentProvisions
   const entry: AcpAgent = { runtime: "acp", command: "agent", ...fields };
   const provisions = { ...NO_PROVISIONS, ...provided };
   const [used, notices] = [[] as (ModelUsage | null)[], [] as AgentEvent[]];
+  const routes: string[] = [];
   const proxy = new KeyProxy({
     entry,
     provisions,
     gateway: {},
-    meter: { admit: async () => (usage) => void used.push(usage) },
+    meter: { admit: async () => (usage) => void used.push(usage), setRoute: (route) => void routes.push(route) },
     report: (event) => void notices.push(event),
   });
   const listener = createServer().listen(0, "127.0.0.1");
@@ -50,7 +51,7 @@ async function open(fields: Partial<AcpAgent>, provided: Partial<AgentProvisions
       ...init,
       headers: { authorization: `Bearer ${env["OPENAI_API_KEY"]}`, ...init.headers },
     });
-  return { proxy, port, env, args, used, notices, post };
+  return { proxy, port, env, args, used, notices, routes, post };
 }
 
 const openAi = (url: string) => ({ env: { OPENAI_API_KEY: KEY, OPENAI_BASE_URL: `${url}/v1` } });
@@ -260,7 +261,9 @@ test("Codex prefers its sign-in to a key, unless its provider names the key", as
   });
   const prefers = (home: typeof own) => prefersSignIn({ entry, home, operators: {}, environment: {} });
   expect([await prefers(await homeWith(signIn)), await prefers(own), await prefers(await homeWith({}))]).toEqual([true, false, false]);
-  const { env, port } = await open(entry, { home: own });
+  const { env, port, routes } = await open(entry, { home: own });
+  const others = [await open(entry, { home: await homeWith(signIn) }), await open({ env: { OPENAI_API_KEY: KEY } })];
+  expect([routes, ...others.map((other) => other.routes)]).toEqual([["proxy"], ["sign-in"], ["unknown"]]);
   expect(JSON.parse(env["CODEX_CONFIG"] ?? "").model_providers.own.base_url).toContain(`127.0.0.1:${port}/`);
 });
 

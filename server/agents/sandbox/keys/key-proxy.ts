@@ -2,11 +2,13 @@ import type { ClientRequest } from "node:http";
 import type { McpServer } from "@agentclientprotocol/sdk";
 import { endpointOf } from "../../../core/config/endpoint.ts";
 import { HostNotPermittedError, permittedAddresses } from "../../../core/security/restricted-fetch.ts";
+import { knownAgentOf } from "../../known-agents.ts";
 import type { Command } from "../../process/process-group.ts";
 import type { AgentEvent, AgentProvisions } from "../../runtime/agent-runtime.ts";
 import { operatorProxyFor } from "../network/operator-proxy.ts";
 import { Outgoing, proxySources, type RequestOptions, requestBy, schemeOf } from "../network/outgoing.ts";
 import type { OpenSandbox, SandboxPart } from "../sandbox-part.ts";
+import { usesSignIn } from "./inherited-config.ts";
 import type { KeySources, Upstream } from "./key-plan.ts";
 import { KeyServer } from "./key-server.ts";
 import { placeholderSecret } from "./placeholder-secret.ts";
@@ -48,6 +50,10 @@ export class KeyProxy implements SandboxPart {
     const { home } = provisions;
     this.#planned ??= await planKeys(this.#options, home, await placeholderSecret(provisions.placeholderFile));
     const { plan, configs } = this.#planned;
+    const known = entry && knownAgentOf(entry);
+    // An agent for many providers can have a sign-in for another one.
+    const hasKey = known?.keyProviders !== undefined && plan.agentUpstreams.some(({ isOfAgent }) => isOfAgent);
+    meter.setRoute?.(configs.some((config) => config.agent === known && usesSignIn(config)) ? "sign-in" : hasKey ? "proxy" : "unknown");
     const server = new KeyServer({
       plan,
       meter,

@@ -15,8 +15,13 @@ export interface MeteredRequest {
 /** Records what a request has used; null if it is nothing. Only the first call counts. */
 export type RecordUsage = (usage: ModelUsage | null) => void;
 
+/** Route of an agent to its model. With `unknown`, only its requests show that it uses the proxy. */
+export type AgentRoute = "proxy" | "sign-in" | "unknown";
+
 /** Account to which the key proxy charges requests. */
 export interface RequestMeter {
+  /** Called before the agent starts. */
+  setRoute?(route: AgentRoute): void;
   /**
    * Resolves when credits are reserved for a request.
    *

@@ -13,6 +13,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   if (method !== "session/prompt") continue;
   exec(params.prompt.at(-1).text.replace(/^Answer with OK.*/, process.env["CHECK"] ?? ""), (_error, stdout) => {
     update({ sessionUpdate: "agent_message_chunk", content: { type: "text", text: stdout } });
+    if (process.env["REPORTS_NOTHING"]) return void send({ id, result: { stopReason: "end_turn" } });
     update({ sessionUpdate: "usage_update", used: 77, size: 200, cost: { amount: 9, currency: "USD" } });
     send({ id, result: { stopReason: "end_turn", usage: { inputTokens: 1e6, outputTokens: 1e6 } } });
   });
