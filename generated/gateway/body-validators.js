@@ -2,7 +2,7 @@
 /* eslint-disable */
 import { codePoints, isNumeral, jsonBytes, lowerUuid } from "../runtime/validation.ts";
 export const SessionsCreate_body = validate10;
-const schema11 = {"description":"Request body for creating a session.","type":"object","properties":{"agentType":{"description":"Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Display name of the session. A session without one is named after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to.","$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"description":"Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"settings":{"description":"Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the\nagent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"mcpServers":{"description":"MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}}},"required":[],"$id":"spec://export/SessionsCreate_body"};
+const schema11 = {"description":"Request body for creating a session.","type":"object","properties":{"agentType":{"description":"Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Display name of the session. A session without one is named after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to.","$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"description":"Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"description":"Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.","$ref":"spec://protocol/#/$defs/SourceReference"},"settings":{"description":"Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the\nagent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"mcpServers":{"description":"MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}}},"required":[],"$id":"spec://export/SessionsCreate_body"};
 const schema13 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
 const schema14 = {"description":"Display name of a session.","type":"string","minLength":1,"maxLength":200};
 const schema15 = {"description":"Project ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
@@ -10,7 +10,7 @@ const pattern0 = new RegExp("^[a-z0-9][a-z0-9._-]*$", "");
 const pattern1 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$", "");
 const func2 = codePoints;
 const func4 = lowerUuid;
-const func10 = jsonBytes;
+const func12 = jsonBytes;
 const schema16 = {"description":"A repository that a session begins with.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"description":"Branch or tag to check out. By default the repository's default branch.","$ref":"spec://protocol/#/$defs/GitReference"}},"required":["owner","name"]};
 const schema17 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
 const schema18 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
@@ -144,10 +144,105 @@ validate12.errors = vErrors;
 return errors === 0;
 }
 
-const schema20 = {"description":"Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other\nfields here fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"Values of options by option ID, for example `model`.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}}},"required":[]};
-const schema21 = {"description":"Text value of an agent's option.","type":"string","maxLength":4096};
+const schema20 = {"description":"A registered repository that a session begins with.","type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"ref":{"description":"Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch.","$ref":"spec://protocol/#/$defs/GitReference"},"includeUncommitted":{"description":"If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if\n`ref` is not the branch that is checked out.","type":"boolean","default":false}},"required":["repositoryId"]};
+const schema21 = {"description":"ID of a registered repository, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate14(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.includeUncommitted === undefined){
+data.includeUncommitted = false;
+}
+let missing0;
+if((data.repositoryId === undefined) && (missing0 = "repositoryId")){
+validate14.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.repositoryId !== undefined){
+let data0 = data.repositoryId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func4(data0, data, "repositoryId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern1.test(data0)){
+validate14.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate14.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ref !== undefined){
+let data1 = data.ref;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern4.test(data1)){
+validate14.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+return false;
+}
+else {
+if(data1.length > 250 && func2(data1) > 250){
+validate14.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate14.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate14.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs7 = errors;
+if(typeof data.includeUncommitted !== "boolean"){
+validate14.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+}
+}
+}
+else {
+validate14.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate14.errors = vErrors;
+return errors === 0;
+}
+
+const schema23 = {"description":"Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other\nfields here fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"Values of options by option ID, for example `model`.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}}},"required":[]};
+const schema24 = {"description":"Text value of an agent's option.","type":"string","maxLength":4096};
+
+function validate16(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -158,18 +253,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 256 && func2(data0) > 256){
-validate14.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate16.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate14.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate16.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate14.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate16.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -241,7 +336,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate14.errors = vErrors;
+validate16.errors = vErrors;
 return false;
 }
 else {
@@ -262,7 +357,7 @@ break;
 }
 }
 else {
-validate14.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate16.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -274,19 +369,19 @@ var valid0 = true;
 }
 }
 else {
-validate14.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate16.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate14.errors = vErrors;
+validate16.errors = vErrors;
 return errors === 0;
 }
 
-const schema22 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[]};
-const schema23 = {"description":"An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.","type":"string","maxLength":16384};
-const schema26 = {"description":"Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events.","type":"string","enum":["stdio","http","sse"]};
+const schema25 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[]};
+const schema26 = {"description":"An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.","type":"string","maxLength":16384};
+const schema29 = {"description":"Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events.","type":"string","enum":["stdio","http","sse"]};
 
-function validate16(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate18(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -297,18 +392,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 4096 && func2(data0) > 4096){
-validate16.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+validate18.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate16.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate18.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate16.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate18.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -324,7 +419,7 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(Array.isArray(data1)){
 if(data1.length > 200){
-validate16.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
+validate18.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
 return false;
 }
 else {
@@ -337,12 +432,12 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 16384 && func2(data2) > 16384){
-validate16.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+validate18.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 }
 else {
-validate16.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate18.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -354,7 +449,7 @@ break;
 }
 }
 else {
-validate16.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate18.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -376,12 +471,12 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
 if(data4.length > 16384 && func2(data4) > 16384){
-validate16.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+validate18.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 }
 else {
-validate16.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate18.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -392,7 +487,7 @@ break;
 }
 }
 else {
-validate16.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate18.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -408,18 +503,18 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data5 === "string"){
 if(data5.length > 4096 && func2(data5) > 4096){
-validate16.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+validate18.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 else {
 if(data5.length < 1){
-validate16.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate18.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate16.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate18.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -441,12 +536,12 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data7 === "string"){
 if(data7.length > 16384 && func2(data7) > 16384){
-validate16.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+validate18.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 }
 else {
-validate16.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate18.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -457,7 +552,7 @@ break;
 }
 }
 else {
-validate16.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate18.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -471,11 +566,11 @@ if(data.type !== undefined){
 let data8 = data.type;
 const _errs22 = errors;
 if(typeof data8 !== "string"){
-validate16.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate18.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data8 === "stdio") || (data8 === "http")) || (data8 === "sse"))){
-validate16.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema26.enum},message:"must be equal to one of the allowed values"}];
+validate18.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema29.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs22 === errors;
@@ -490,11 +585,11 @@ var valid0 = true;
 }
 }
 else {
-validate16.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate18.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate16.errors = vErrors;
+validate18.errors = vErrors;
 return errors === 0;
 }
 
@@ -646,18 +741,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.settings !== undefined){
-let data4 = data.settings;
+if(data.source !== undefined){
 const _errs15 = errors;
-if(!(validate14(data4, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+if(!(validate14(data.source, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
 vErrors = vErrors === null ? validate14.errors : vErrors.concat(validate14.errors);
 errors = vErrors.length;
-}
-else {
-if(func10(data4) > 32768){
-validate10.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
-return false;
-}
 }
 var valid0 = _errs15 === errors;
 }
@@ -665,18 +753,16 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.metadata !== undefined){
-let data5 = data.metadata;
+if(data.settings !== undefined){
+let data5 = data.settings;
 const _errs16 = errors;
-if(func10(data5) > 16384){
-validate10.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
-return false;
-}
-if(errors === _errs16){
-if(data5 && typeof data5 == "object" && !Array.isArray(data5)){
+if(!(validate16(data5, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate16.errors : vErrors.concat(validate16.errors);
+errors = vErrors.length;
 }
 else {
-validate10.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(func12(data5) > 32768){
+validate10.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
 }
@@ -686,18 +772,39 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.mcpServers !== undefined){
-let data6 = data.mcpServers;
-const _errs19 = errors;
-if(errors === _errs19){
+if(data.metadata !== undefined){
+let data6 = data.metadata;
+const _errs17 = errors;
+if(func12(data6) > 16384){
+validate10.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+return false;
+}
+if(errors === _errs17){
 if(data6 && typeof data6 == "object" && !Array.isArray(data6)){
-for(const key0 in data6){
-const _errs22 = errors;
-if(!(validate16(data6[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data6,parentDataProperty:key0,rootData}))){
-vErrors = vErrors === null ? validate16.errors : vErrors.concat(validate16.errors);
+}
+else {
+validate10.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.mcpServers !== undefined){
+let data7 = data.mcpServers;
+const _errs20 = errors;
+if(errors === _errs20){
+if(data7 && typeof data7 == "object" && !Array.isArray(data7)){
+for(const key0 in data7){
+const _errs23 = errors;
+if(!(validate18(data7[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data7,parentDataProperty:key0,rootData}))){
+vErrors = vErrors === null ? validate18.errors : vErrors.concat(validate18.errors);
 errors = vErrors.length;
 }
-var valid5 = _errs22 === errors;
+var valid5 = _errs23 === errors;
 if(!valid5){
 break;
 }
@@ -708,10 +815,11 @@ validate10.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/prop
 return false;
 }
 }
-var valid0 = _errs19 === errors;
+var valid0 = _errs20 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -729,10 +837,10 @@ validate10.errors = vErrors;
 return errors === 0;
 }
 
-export const SessionsUpdate_body = validate18;
-const schema27 = {"description":"Request body for changing a session. Omitted fields stay unchanged.","type":"object","properties":{"name":{"description":"New name of the session.","$ref":"spec://protocol/#/$defs/SessionName"},"projectId":{"description":"Project that the session belongs to. Null removes the session from its project.","anyOf":[{"$ref":"spec://protocol/#/$defs/ProjectId"},{"type":"null"}]},"metadata":{"description":"Custom data of the client. Replaces the previous data as a whole.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":[],"$id":"spec://export/SessionsUpdate_body"};
+export const SessionsUpdate_body = validate20;
+const schema30 = {"description":"Request body for changing a session. Omitted fields stay unchanged.","type":"object","properties":{"name":{"description":"New name of the session.","$ref":"spec://protocol/#/$defs/SessionName"},"projectId":{"description":"Project that the session belongs to. Null removes the session from its project.","anyOf":[{"$ref":"spec://protocol/#/$defs/ProjectId"},{"type":"null"}]},"metadata":{"description":"Custom data of the client. Replaces the previous data as a whole.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":[],"$id":"spec://export/SessionsUpdate_body"};
 
-function validate18(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate20(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -745,18 +853,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate18.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate20.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate18.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate20.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate18.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate20.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -826,7 +934,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate18.errors = vErrors;
+validate20.errors = vErrors;
 return false;
 }
 else {
@@ -849,15 +957,15 @@ if(valid0){
 if(data.metadata !== undefined){
 let data2 = data.metadata;
 const _errs11 = errors;
-if(func10(data2) > 16384){
-validate18.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+if(func12(data2) > 16384){
+validate20.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
 if(errors === _errs11){
 if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
 }
 else {
-validate18.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate20.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -870,124 +978,22 @@ var valid0 = true;
 }
 }
 else {
-validate18.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate20.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate18.errors = vErrors;
+validate20.errors = vErrors;
 return errors === 0;
 }
 
-export const SessionsRunTurn_body = validate19;
-const schema30 = {"description":"Request body for running a turn. The fields are those of the message `run_turn`.","type":"object","properties":{"text":{"description":"Text of the prompt.","$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"description":"Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"description":"Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and\nrun this one next.","type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"description":"Files sent with the text.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["text"],"$id":"spec://export/SessionsRunTurn_body"};
-const schema31 = {"description":"Text that a user sends to an agent.","type":"string","minLength":1,"maxLength":100000};
-const schema32 = {"description":"Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value.","type":"string","minLength":1,"maxLength":64};
-const schema33 = {"description":"A file sent with a prompt.","anyOf":[{"$ref":"spec://protocol/#/$defs/InlineAttachment"},{"$ref":"spec://protocol/#/$defs/FileAttachment"}]};
-const schema34 = {"description":"A file sent with a prompt, including its content.","type":"object","properties":{"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`.","type":"string","minLength":1,"maxLength":127},"data":{"description":"Content of the file, in base64.","$ref":"spec://protocol/#/$defs/Base64"}},"required":["name","mimeType","data"]};
-const schema35 = {"description":"Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes.","type":"string","pattern":"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"};
-const pattern6 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$", "");
-
-function validate21(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((((data.name === undefined) && (missing0 = "name")) || ((data.mimeType === undefined) && (missing0 = "mimeType"))) || ((data.data === undefined) && (missing0 = "data"))){
-validate21.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs1 = errors;
-if(errors === _errs1){
-if(typeof data0 === "string"){
-if(data0.length > 255 && func2(data0) > 255){
-validate21.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate21.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate21.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.mimeType !== undefined){
-let data1 = data.mimeType;
-const _errs3 = errors;
-if(errors === _errs3){
-if(typeof data1 === "string"){
-if(data1.length > 127 && func2(data1) > 127){
-validate21.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate21.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate21.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.data !== undefined){
-let data2 = data.data;
-const _errs5 = errors;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern6.test(data2)){
-validate21.errors = [{instancePath:instancePath+"/data",schemaPath:"spec://protocol/#/$defs/Base64/pattern",keyword:"pattern",params:{pattern: "^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"},message:"must match pattern \""+"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"+"\""}];
-return false;
-}
-}
-else {
-validate21.errors = [{instancePath:instancePath+"/data",schemaPath:"spec://protocol/#/$defs/Base64/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-validate21.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate21.errors = vErrors;
-return errors === 0;
-}
-
-const schema36 = {"description":"A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its\nown copy, so the uploaded file can be deleted afterwards.","type":"object","properties":{"name":{"description":"File name. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":127},"fileId":{"description":"ID of the uploaded file.","$ref":"spec://protocol/#/$defs/FileId"}},"required":["fileId"]};
-const schema37 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+export const SessionsRunTurn_body = validate21;
+const schema33 = {"description":"Request body for running a turn. The fields are those of the message `run_turn`.","type":"object","properties":{"text":{"description":"Text of the prompt.","$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"description":"Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"description":"Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and\nrun this one next.","type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"description":"Files sent with the text.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["text"],"$id":"spec://export/SessionsRunTurn_body"};
+const schema34 = {"description":"Text that a user sends to an agent.","type":"string","minLength":1,"maxLength":100000};
+const schema35 = {"description":"Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value.","type":"string","minLength":1,"maxLength":64};
+const schema36 = {"description":"A file sent with a prompt.","anyOf":[{"$ref":"spec://protocol/#/$defs/InlineAttachment"},{"$ref":"spec://protocol/#/$defs/FileAttachment"}]};
+const schema37 = {"description":"A file sent with a prompt, including its content.","type":"object","properties":{"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`.","type":"string","minLength":1,"maxLength":127},"data":{"description":"Content of the file, in base64.","$ref":"spec://protocol/#/$defs/Base64"}},"required":["name","mimeType","data"]};
+const schema38 = {"description":"Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes.","type":"string","pattern":"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"};
+const pattern8 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$", "");
 
 function validate23(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -995,7 +1001,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((data.fileId === undefined) && (missing0 = "fileId")){
+if((((data.name === undefined) && (missing0 = "name")) || ((data.mimeType === undefined) && (missing0 = "mimeType"))) || ((data.data === undefined) && (missing0 = "data"))){
 validate23.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -1054,22 +1060,19 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.fileId !== undefined){
-let data2 = data.fileId;
+if(data.data !== undefined){
+let data2 = data.data;
 const _errs5 = errors;
 const _errs6 = errors;
-if(typeof data2 === "string"){
-func4(data2, data, "fileId");
-}
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern1.test(data2)){
-validate23.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern8.test(data2)){
+validate23.errors = [{instancePath:instancePath+"/data",schemaPath:"spec://protocol/#/$defs/Base64/pattern",keyword:"pattern",params:{pattern: "^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"},message:"must match pattern \""+"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"+"\""}];
 return false;
 }
 }
 else {
-validate23.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate23.errors = [{instancePath:instancePath+"/data",schemaPath:"spec://protocol/#/$defs/Base64/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1091,23 +1094,128 @@ validate23.errors = vErrors;
 return errors === 0;
 }
 
+const schema39 = {"description":"A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its\nown copy, so the uploaded file can be deleted afterwards.","type":"object","properties":{"name":{"description":"File name. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":127},"fileId":{"description":"ID of the uploaded file.","$ref":"spec://protocol/#/$defs/FileId"}},"required":["fileId"]};
+const schema40 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
-function validate20(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate25(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.fileId === undefined) && (missing0 = "fileId")){
+validate25.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 255 && func2(data0) > 255){
+validate25.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate25.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate25.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.mimeType !== undefined){
+let data1 = data.mimeType;
+const _errs3 = errors;
+if(errors === _errs3){
+if(typeof data1 === "string"){
+if(data1.length > 127 && func2(data1) > 127){
+validate25.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate25.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate25.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.fileId !== undefined){
+let data2 = data.fileId;
+const _errs5 = errors;
+const _errs6 = errors;
+if(typeof data2 === "string"){
+func4(data2, data, "fileId");
+}
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern1.test(data2)){
+validate25.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate25.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate25.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate25.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate22(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 let valid0 = false;
 const _errs1 = errors;
-if(!(validate21(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate21.errors : vErrors.concat(validate21.errors);
+if(!(validate23(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate23.errors : vErrors.concat(validate23.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs1 === errors;
 valid0 = valid0 || _valid0;
 if(!valid0){
 const _errs2 = errors;
-if(!(validate23(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate23.errors : vErrors.concat(validate23.errors);
+if(!(validate25(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate25.errors : vErrors.concat(validate25.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs2 === errors;
@@ -1122,7 +1230,7 @@ else {
 vErrors.push(err0);
 }
 errors++;
-validate20.errors = vErrors;
+validate22.errors = vErrors;
 return false;
 }
 else {
@@ -1136,12 +1244,12 @@ vErrors = null;
 }
 }
 }
-validate20.errors = vErrors;
+validate22.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate19(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate21(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsRunTurn_body" */;
 let vErrors = null;
 let errors = 0;
@@ -1152,7 +1260,7 @@ data.whenBusy = "reject";
 }
 let missing0;
 if((data.text === undefined) && (missing0 = "text")){
-validate19.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate21.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -1163,18 +1271,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 100000 && func2(data0) > 100000){
-validate19.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate21.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate19.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate21.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate19.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate21.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1191,18 +1299,18 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 64 && func2(data1) > 64){
-validate19.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate21.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate19.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate21.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate19.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate21.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1215,11 +1323,11 @@ if(valid0){
 let data2 = data.whenBusy;
 const _errs7 = errors;
 if(typeof data2 !== "string"){
-validate19.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate21.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data2 === "reject") || (data2 === "queue")) || (data2 === "interrupt"))){
-validate19.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema30.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
+validate21.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema33.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;
@@ -1230,7 +1338,7 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(Array.isArray(data3)){
 if(data3.length > 20){
-validate19.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate21.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
@@ -1238,8 +1346,8 @@ var valid3 = true;
 const len0 = data3.length;
 for(let i0=0; i0<len0; i0++){
 const _errs11 = errors;
-if(!(validate20(data3[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data3,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate20.errors : vErrors.concat(validate20.errors);
+if(!(validate22(data3[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data3,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate22.errors : vErrors.concat(validate22.errors);
 errors = vErrors.length;
 }
 var valid3 = _errs11 === errors;
@@ -1250,7 +1358,7 @@ break;
 }
 }
 else {
-validate19.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate21.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -1265,18 +1373,18 @@ var valid0 = true;
 }
 }
 else {
-validate19.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate21.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate19.errors = vErrors;
+validate21.errors = vErrors;
 return errors === 0;
 }
 
-export const SessionsSteer_body = validate26;
-const schema38 = {"description":"Request body for sending guidance to the running turn.","type":"object","properties":{"content":{"description":"Text of the guidance.","$ref":"spec://protocol/#/$defs/Prompt"}},"required":["content"],"$id":"spec://export/SessionsSteer_body"};
+export const SessionsSteer_body = validate28;
+const schema41 = {"description":"Request body for sending guidance to the running turn.","type":"object","properties":{"content":{"description":"Text of the guidance.","$ref":"spec://protocol/#/$defs/Prompt"}},"required":["content"],"$id":"spec://export/SessionsSteer_body"};
 
-function validate26(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate28(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsSteer_body" */;
 let vErrors = null;
 let errors = 0;
@@ -1284,7 +1392,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.content === undefined) && (missing0 = "content")){
-validate26.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate28.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -1294,18 +1402,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 100000 && func2(data0) > 100000){
-validate26.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate28.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate26.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate28.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate26.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate28.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1313,20 +1421,20 @@ return false;
 }
 }
 else {
-validate26.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate28.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate26.errors = vErrors;
+validate28.errors = vErrors;
 return errors === 0;
 }
 
-export const SessionsAnswer_body = validate27;
-const schema40 = {"description":"Request body for answering a question or permission request.","type":"object","properties":{"requestId":{"description":"The question or permission request to answer.","$ref":"spec://protocol/#/$defs/RequestId"},"answers":{"description":"Answers to a question, by the names of its fields.","type":"object","additionalProperties":true},"optionId":{"description":"The chosen option. Required for a permission request, unless it is dismissed.","$ref":"spec://protocol/#/$defs/OptionId"},"dismissed":{"description":"If true, declines the question or rejects the permission request.","type":"boolean","default":false}},"required":["requestId"],"$id":"spec://export/SessionsAnswer_body"};
-const schema41 = {"description":"ID of a question or permission request from an agent. Unique within the session.","type":"string","minLength":1,"maxLength":128};
-const schema42 = {"description":"ID of an answer that can be chosen. Unique within the question or permission request.","type":"string","minLength":1,"maxLength":128};
+export const SessionsAnswer_body = validate29;
+const schema43 = {"description":"Request body for answering a question or permission request.","type":"object","properties":{"requestId":{"description":"The question or permission request to answer.","$ref":"spec://protocol/#/$defs/RequestId"},"answers":{"description":"Answers to a question, by the names of its fields.","type":"object","additionalProperties":true},"optionId":{"description":"The chosen option. Required for a permission request, unless it is dismissed.","$ref":"spec://protocol/#/$defs/OptionId"},"dismissed":{"description":"If true, declines the question or rejects the permission request.","type":"boolean","default":false}},"required":["requestId"],"$id":"spec://export/SessionsAnswer_body"};
+const schema44 = {"description":"ID of a question or permission request from an agent. Unique within the session.","type":"string","minLength":1,"maxLength":128};
+const schema45 = {"description":"ID of an answer that can be chosen. Unique within the question or permission request.","type":"string","minLength":1,"maxLength":128};
 
-function validate27(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate29(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsAnswer_body" */;
 let vErrors = null;
 let errors = 0;
@@ -1337,7 +1445,7 @@ data.dismissed = false;
 }
 let missing0;
 if((data.requestId === undefined) && (missing0 = "requestId")){
-validate27.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate29.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -1348,18 +1456,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 128 && func2(data0) > 128){
-validate27.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+validate29.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate27.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate29.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate27.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate29.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1376,7 +1484,7 @@ if(errors === _errs4){
 if(data1 && typeof data1 == "object" && !Array.isArray(data1)){
 }
 else {
-validate27.errors = [{instancePath:instancePath+"/answers",schemaPath:"#/properties/answers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate29.errors = [{instancePath:instancePath+"/answers",schemaPath:"#/properties/answers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -1393,18 +1501,18 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(data2.length > 128 && func2(data2) > 128){
-validate27.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+validate29.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate27.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate29.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate27.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate29.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1416,7 +1524,7 @@ var valid0 = true;
 if(valid0){
 const _errs10 = errors;
 if(typeof data.dismissed !== "boolean"){
-validate27.errors = [{instancePath:instancePath+"/dismissed",schemaPath:"#/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate29.errors = [{instancePath:instancePath+"/dismissed",schemaPath:"#/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs10 === errors;
@@ -1426,19 +1534,19 @@ var valid0 = _errs10 === errors;
 }
 }
 else {
-validate27.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate29.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate27.errors = vErrors;
+validate29.errors = vErrors;
 return errors === 0;
 }
 
-export const SessionsRewind_body = validate28;
-const schema43 = {"description":"Request body for rewinding turns.","type":"object","properties":{"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"],"$id":"spec://export/SessionsRewind_body"};
-const schema44 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+export const SessionsRewind_body = validate30;
+const schema46 = {"description":"Request body for rewinding turns.","type":"object","properties":{"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"],"$id":"spec://export/SessionsRewind_body"};
+const schema47 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
-function validate28(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate30(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsRewind_body" */;
 let vErrors = null;
 let errors = 0;
@@ -1446,7 +1554,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.turnId === undefined) && (missing0 = "turnId")){
-validate28.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate30.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -1459,12 +1567,12 @@ func4(data0, data, "turnId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
-validate28.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate30.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate28.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate30.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1472,19 +1580,19 @@ return false;
 }
 }
 else {
-validate28.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate30.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate28.errors = vErrors;
+validate30.errors = vErrors;
 return errors === 0;
 }
 
-export const SessionsRestoreFile_body = validate29;
-const schema45 = {"description":"Version of a file: the one to restore or, in the response, the new one with the same content.","type":"object","properties":{"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["path","iteration"],"$id":"spec://export/SessionsRestoreFile_body"};
-const schema46 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
+export const SessionsRestoreFile_body = validate31;
+const schema48 = {"description":"Version of a file: the one to restore or, in the response, the new one with the same content.","type":"object","properties":{"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["path","iteration"],"$id":"spec://export/SessionsRestoreFile_body"};
+const schema49 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
 
-function validate29(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate31(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsRestoreFile_body" */;
 let vErrors = null;
 let errors = 0;
@@ -1492,7 +1600,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.path === undefined) && (missing0 = "path")) || ((data.iteration === undefined) && (missing0 = "iteration"))){
-validate29.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate31.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -1502,18 +1610,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 4096 && func2(data0) > 4096){
-validate29.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+validate31.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate29.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate31.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate29.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate31.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1528,13 +1636,13 @@ let data1 = data.iteration;
 const _errs3 = errors;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-validate29.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate31.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 < 1 || isNaN(data1)){
-validate29.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate31.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -1548,18 +1656,18 @@ var valid0 = true;
 }
 }
 else {
-validate29.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate31.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate29.errors = vErrors;
+validate31.errors = vErrors;
 return errors === 0;
 }
 
-export const SessionsFork_body = validate30;
-const schema47 = {"description":"Request body for forking a session.","type":"object","properties":{"seq":{"description":"Sequence number of the last event to copy. By default, the whole log is copied.","type":"integer","minimum":1},"name":{"description":"Name of the new session. By default that of the original session.","$ref":"spec://protocol/#/$defs/SessionName"}},"required":[],"$id":"spec://export/SessionsFork_body"};
+export const SessionsFork_body = validate32;
+const schema50 = {"description":"Request body for forking a session.","type":"object","properties":{"seq":{"description":"Sequence number of the last event to copy. By default, the whole log is copied.","type":"integer","minimum":1},"name":{"description":"Name of the new session. By default that of the original session.","$ref":"spec://protocol/#/$defs/SessionName"}},"required":[],"$id":"spec://export/SessionsFork_body"};
 
-function validate30(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate32(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsFork_body" */;
 let vErrors = null;
 let errors = 0;
@@ -1569,13 +1677,13 @@ if(data.seq !== undefined){
 let data0 = data.seq;
 const _errs1 = errors;
 if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-validate30.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate32.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs1){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 < 1 || isNaN(data0)){
-validate30.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate32.errors = [{instancePath:instancePath+"/seq",schemaPath:"#/properties/seq/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -1593,18 +1701,18 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 200 && func2(data1) > 200){
-validate30.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate32.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate30.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate32.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate30.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate32.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1616,18 +1724,18 @@ var valid0 = true;
 }
 }
 else {
-validate30.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate32.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate30.errors = vErrors;
+validate32.errors = vErrors;
 return errors === 0;
 }
 
-export const SessionQueueUpdate_body = validate31;
-const schema49 = {"description":"Request body for changing a queued turn. Omitted fields stay unchanged.","type":"object","properties":{"text":{"description":"New prompt.","$ref":"spec://protocol/#/$defs/Prompt"},"position":{"description":"New position in the queue, starting at 1. A position beyond the end moves the turn to the end.","type":"integer","minimum":1}},"required":[],"$id":"spec://export/SessionQueueUpdate_body"};
+export const SessionQueueUpdate_body = validate33;
+const schema52 = {"description":"Request body for changing a queued turn. Omitted fields stay unchanged.","type":"object","properties":{"text":{"description":"New prompt.","$ref":"spec://protocol/#/$defs/Prompt"},"position":{"description":"New position in the queue, starting at 1. A position beyond the end moves the turn to the end.","type":"integer","minimum":1}},"required":[],"$id":"spec://export/SessionQueueUpdate_body"};
 
-function validate31(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate33(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionQueueUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -1640,18 +1748,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 100000 && func2(data0) > 100000){
-validate31.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate33.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate31.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate33.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate31.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate33.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1665,13 +1773,13 @@ if(data.position !== undefined){
 let data1 = data.position;
 const _errs4 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-validate31.errors = [{instancePath:instancePath+"/position",schemaPath:"#/properties/position/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate33.errors = [{instancePath:instancePath+"/position",schemaPath:"#/properties/position/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 < 1 || isNaN(data1)){
-validate31.errors = [{instancePath:instancePath+"/position",schemaPath:"#/properties/position/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate33.errors = [{instancePath:instancePath+"/position",schemaPath:"#/properties/position/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -1684,18 +1792,18 @@ var valid0 = true;
 }
 }
 else {
-validate31.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate33.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate31.errors = vErrors;
+validate33.errors = vErrors;
 return errors === 0;
 }
 
-export const SessionSettingsUpdate_body = validate32;
-const schema51 = {"description":"Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a\nsetting, such as `mode` or `model`, fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the new mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"New values of options, by option ID.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}},"reset":{"description":"True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are\napplied. Fails with `TURN_IN_PROGRESS` while a turn is running or queued.","type":"boolean"}},"required":[],"$id":"spec://export/SessionSettingsUpdate_body"};
+export const SessionSettingsUpdate_body = validate34;
+const schema54 = {"description":"Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a\nsetting, such as `mode` or `model`, fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the new mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"New values of options, by option ID.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}},"reset":{"description":"True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are\napplied. Fails with `TURN_IN_PROGRESS` while a turn is running or queued.","type":"boolean"}},"required":[],"$id":"spec://export/SessionSettingsUpdate_body"};
 
-function validate32(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate34(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionSettingsUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -1707,18 +1815,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 256 && func2(data0) > 256){
-validate32.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate34.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate32.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate34.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate32.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate34.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1790,7 +1898,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate32.errors = vErrors;
+validate34.errors = vErrors;
 return false;
 }
 else {
@@ -1811,7 +1919,7 @@ break;
 }
 }
 else {
-validate32.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate34.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -1824,139 +1932,10 @@ if(valid0){
 if(data.reset !== undefined){
 const _errs13 = errors;
 if(typeof data.reset !== "boolean"){
-validate32.errors = [{instancePath:instancePath+"/reset",schemaPath:"#/properties/reset/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate34.errors = [{instancePath:instancePath+"/reset",schemaPath:"#/properties/reset/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs13 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-else {
-validate32.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate32.errors = vErrors;
-return errors === 0;
-}
-
-export const FilesSign_body = validate33;
-const schema53 = {"description":"Request body for signing a link.","type":"object","properties":{"expiresInSeconds":{"description":"Time for which the link is valid, in seconds.","type":"integer","minimum":60,"maximum":3600,"default":300}},"required":[],"$id":"spec://export/FilesSign_body"};
-
-function validate33(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/FilesSign_body" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.expiresInSeconds === undefined){
-data.expiresInSeconds = 300;
-}
-let data0 = data.expiresInSeconds;
-const _errs1 = errors;
-if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-validate33.errors = [{instancePath:instancePath+"/expiresInSeconds",schemaPath:"#/properties/expiresInSeconds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs1){
-if((typeof data0 == "number") && (isFinite(data0))){
-if(data0 > 3600 || isNaN(data0)){
-validate33.errors = [{instancePath:instancePath+"/expiresInSeconds",schemaPath:"#/properties/expiresInSeconds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600},message:"must be <= 3600"}];
-return false;
-}
-else {
-if(data0 < 60 || isNaN(data0)){
-validate33.errors = [{instancePath:instancePath+"/expiresInSeconds",schemaPath:"#/properties/expiresInSeconds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 60},message:"must be >= 60"}];
-return false;
-}
-}
-}
-}
-}
-else {
-validate33.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate33.errors = vErrors;
-return errors === 0;
-}
-
-export const AgentSignInsStart_body = validate34;
-const schema54 = {"description":"Request to sign an agent in.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"methodId":{"description":"One of the agent's methods; with another one the sign-in fails. Defaults to the first.","type":"string","minLength":1,"maxLength":256}},"required":["agentType"],"$id":"spec://export/AgentSignInsStart_body"};
-
-function validate34(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AgentSignInsStart_body" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.agentType === undefined) && (missing0 = "agentType")){
-validate34.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.agentType !== undefined){
-let data0 = data.agentType;
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern0.test(data0)){
-validate34.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func2(data0) > 64){
-validate34.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate34.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate34.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.methodId !== undefined){
-let data1 = data.methodId;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 256 && func2(data1) > 256){
-validate34.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate34.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate34.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
@@ -1973,47 +1952,225 @@ validate34.errors = vErrors;
 return errors === 0;
 }
 
-export const AgentSignInsSendCode_body = validate35;
-const schema56 = {"description":"A code that completes a sign-in.","type":"object","properties":{"code":{"description":"The code that the linked page shows.","type":"string","minLength":1,"maxLength":4096,"pattern":"^[!-~]+$"}},"required":["code"],"$id":"spec://export/AgentSignInsSendCode_body"};
-const pattern10 = new RegExp("^[!-~]+$", "");
+export const RepositoriesCreate_body = validate35;
+const schema56 = {"description":"Request body for registering a repository.","type":"object","properties":{"kind":{"description":"See `RepositoryKind`.","type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"description":"Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password.","type":"string","minLength":1,"maxLength":4096},"name":{"description":"Display name. By default the last part of `location`.","$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"description":"Credential of the tenant with the token for the server, or with `USER:PASSWORD`. The caller also needs `credential:manage`. Without it,\n`github` uses the tenant's integration if that is for the same server.","$ref":"spec://protocol/#/$defs/CredentialName"},"setupCommand":{"description":"Command that runs in each new clone before its first turn, such as `npm ci`.","$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"description":"Ignored files of a folder that each new clone gets, such as `.env`.","$ref":"spec://protocol/#/$defs/CopyFiles"}},"required":["kind","location"],"$id":"spec://export/RepositoriesCreate_body"};
+const schema57 = {"description":"Display name of a repository.","type":"string","minLength":1,"maxLength":200};
+const schema58 = {"description":"Name of a credential, and of the environment variable by which agents receive it.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"};
+const schema59 = {"description":"Command for the shell.","type":"string","minLength":1,"maxLength":4000};
+const pattern11 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "");
+const schema60 = {"description":"Patterns of files, written like the lines of `.gitignore`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CopyFilePattern"},"maxItems":50};
+const schema61 = {"description":"Pattern of files, written like a line of `.gitignore`.","type":"string","minLength":1,"maxLength":500};
+
+function validate36(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 50){
+validate36.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 500 && func2(data0) > 500){
+validate36.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/CopyFilePattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate36.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/CopyFilePattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate36.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/CopyFilePattern/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate36.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate36.errors = vErrors;
+return errors === 0;
+}
+
 
 function validate35(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AgentSignInsSendCode_body" */;
+/*# sourceURL="spec://export/RepositoriesCreate_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((data.code === undefined) && (missing0 = "code")){
+if(((data.kind === undefined) && (missing0 = "kind")) || ((data.location === undefined) && (missing0 = "location"))){
 validate35.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
-if(data.code !== undefined){
-let data0 = data.code;
+if(data.kind !== undefined){
+let data0 = data.kind;
 const _errs1 = errors;
-if(errors === _errs1){
-if(typeof data0 === "string"){
-if(!pattern10.test(data0)){
-validate35.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/pattern",keyword:"pattern",params:{pattern: "^[!-~]+$"},message:"must match pattern \""+"^[!-~]+$"+"\""}];
+if(typeof data0 !== "string"){
+validate35.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((((data0 === "folder") || (data0 === "git")) || (data0 === "github")) || (data0 === "gitlab")) || (data0 === "gitea"))){
+validate35.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema56.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.location !== undefined){
+let data1 = data.location;
+const _errs3 = errors;
+if(errors === _errs3){
+if(typeof data1 === "string"){
+if(data1.length > 4096 && func2(data1) > 4096){
+validate35.errors = [{instancePath:instancePath+"/location",schemaPath:"#/properties/location/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 else {
-if(data0.length > 4096 && func2(data0) > 4096){
-validate35.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+if(data1.length < 1){
+validate35.errors = [{instancePath:instancePath+"/location",schemaPath:"#/properties/location/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
-}
-else {
-if(data0.length < 1){
-validate35.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
 }
 }
 }
 else {
-validate35.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate35.errors = [{instancePath:instancePath+"/location",schemaPath:"#/properties/location/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.name !== undefined){
+let data2 = data.name;
+const _errs5 = errors;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 200 && func2(data2) > 200){
+validate35.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate35.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate35.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.credential !== undefined){
+let data3 = data.credential;
+const _errs8 = errors;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(!pattern11.test(data3)){
+validate35.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
+return false;
+}
+else {
+if(data3.length > 100 && func2(data3) > 100){
+validate35.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate35.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate35.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.setupCommand !== undefined){
+let data4 = data.setupCommand;
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 4000 && func2(data4) > 4000){
+validate35.errors = [{instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
+validate35.errors = [{instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate35.errors = [{instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.copyFiles !== undefined){
+const _errs14 = errors;
+if(!(validate36(data.copyFiles, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
+vErrors = vErrors === null ? validate36.errors : vErrors.concat(validate36.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
 }
 }
 }
@@ -2028,462 +2185,338 @@ validate35.errors = vErrors;
 return errors === 0;
 }
 
-export const SessionMcpServersWrite_body = validate36;
-const schema57 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[],"$id":"spec://export/SessionMcpServersWrite_body"};
+export const RepositoriesUpdate_body = validate38;
+const schema62 = {"description":"Request body for changing a repository. Omitted fields stay unchanged, and null removes a field.","type":"object","properties":{"name":{"description":"New display name.","$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"description":"New credential. The caller also needs `credential:manage`.","anyOf":[{"$ref":"spec://protocol/#/$defs/CredentialName"},{"type":"null"}]},"setupCommand":{"description":"New command for new clones.","anyOf":[{"$ref":"spec://protocol/#/$defs/SetupCommand"},{"type":"null"}]},"copyFiles":{"description":"New list of ignored files for new clones.","anyOf":[{"$ref":"spec://protocol/#/$defs/CopyFiles"},{"type":"null"}]}},"required":[],"$id":"spec://export/RepositoriesUpdate_body"};
 
-function validate36(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SessionMcpServersWrite_body" */;
+function validate39(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.command !== undefined){
-let data0 = data.command;
+if(Array.isArray(data)){
+if(data.length > 50){
+validate39.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
 const _errs1 = errors;
-if(errors === _errs1){
+const _errs2 = errors;
+if(errors === _errs2){
 if(typeof data0 === "string"){
-if(data0.length > 4096 && func2(data0) > 4096){
-validate36.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+if(data0.length > 500 && func2(data0) > 500){
+validate39.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/CopyFilePattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate36.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate39.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/CopyFilePattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate36.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate39.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/CopyFilePattern/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.args !== undefined){
-let data1 = data.args;
-const _errs3 = errors;
-if(errors === _errs3){
-if(Array.isArray(data1)){
-if(data1.length > 200){
-validate36.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
-return false;
-}
-else {
-var valid1 = true;
-const len0 = data1.length;
-for(let i0=0; i0<len0; i0++){
-let data2 = data1[i0];
-const _errs5 = errors;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 16384 && func2(data2) > 16384){
-validate36.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
-return false;
-}
-}
-else {
-validate36.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid1 = _errs5 === errors;
-if(!valid1){
+if(!valid0){
 break;
 }
 }
 }
 }
 else {
-validate36.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate39.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.env !== undefined){
-let data3 = data.env;
-const _errs8 = errors;
-if(errors === _errs8){
-if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
-for(const key0 in data3){
-let data4 = data3[key0];
-const _errs11 = errors;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data4 === "string"){
-if(data4.length > 16384 && func2(data4) > 16384){
-validate36.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
-return false;
-}
-}
-else {
-validate36.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid3 = _errs11 === errors;
-if(!valid3){
-break;
-}
-}
-}
-else {
-validate36.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.url !== undefined){
-let data5 = data.url;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data5 === "string"){
-if(data5.length > 4096 && func2(data5) > 4096){
-validate36.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
-return false;
-}
-else {
-if(data5.length < 1){
-validate36.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate36.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs14 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.headers !== undefined){
-let data6 = data.headers;
-const _errs16 = errors;
-if(errors === _errs16){
-if(data6 && typeof data6 == "object" && !Array.isArray(data6)){
-for(const key1 in data6){
-let data7 = data6[key1];
-const _errs19 = errors;
-const _errs20 = errors;
-if(errors === _errs20){
-if(typeof data7 === "string"){
-if(data7.length > 16384 && func2(data7) > 16384){
-validate36.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
-return false;
-}
-}
-else {
-validate36.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid5 = _errs19 === errors;
-if(!valid5){
-break;
-}
-}
-}
-else {
-validate36.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs16 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.type !== undefined){
-let data8 = data.type;
-const _errs22 = errors;
-if(typeof data8 !== "string"){
-validate36.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((data8 === "stdio") || (data8 === "http")) || (data8 === "sse"))){
-validate36.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema26.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid0 = _errs22 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-validate36.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate36.errors = vErrors;
+validate39.errors = vErrors;
 return errors === 0;
 }
 
-export const AgentMcpServersWrite_body = validate37;
-const schema62 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[],"$id":"spec://export/AgentMcpServersWrite_body"};
-
-function validate37(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AgentMcpServersWrite_body" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.command !== undefined){
-let data0 = data.command;
-const _errs1 = errors;
-if(errors === _errs1){
-if(typeof data0 === "string"){
-if(data0.length > 4096 && func2(data0) > 4096){
-validate37.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate37.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate37.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.args !== undefined){
-let data1 = data.args;
-const _errs3 = errors;
-if(errors === _errs3){
-if(Array.isArray(data1)){
-if(data1.length > 200){
-validate37.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
-return false;
-}
-else {
-var valid1 = true;
-const len0 = data1.length;
-for(let i0=0; i0<len0; i0++){
-let data2 = data1[i0];
-const _errs5 = errors;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 16384 && func2(data2) > 16384){
-validate37.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
-return false;
-}
-}
-else {
-validate37.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid1 = _errs5 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-else {
-validate37.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.env !== undefined){
-let data3 = data.env;
-const _errs8 = errors;
-if(errors === _errs8){
-if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
-for(const key0 in data3){
-let data4 = data3[key0];
-const _errs11 = errors;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data4 === "string"){
-if(data4.length > 16384 && func2(data4) > 16384){
-validate37.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
-return false;
-}
-}
-else {
-validate37.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid3 = _errs11 === errors;
-if(!valid3){
-break;
-}
-}
-}
-else {
-validate37.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.url !== undefined){
-let data5 = data.url;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data5 === "string"){
-if(data5.length > 4096 && func2(data5) > 4096){
-validate37.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
-return false;
-}
-else {
-if(data5.length < 1){
-validate37.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate37.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs14 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.headers !== undefined){
-let data6 = data.headers;
-const _errs16 = errors;
-if(errors === _errs16){
-if(data6 && typeof data6 == "object" && !Array.isArray(data6)){
-for(const key1 in data6){
-let data7 = data6[key1];
-const _errs19 = errors;
-const _errs20 = errors;
-if(errors === _errs20){
-if(typeof data7 === "string"){
-if(data7.length > 16384 && func2(data7) > 16384){
-validate37.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
-return false;
-}
-}
-else {
-validate37.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid5 = _errs19 === errors;
-if(!valid5){
-break;
-}
-}
-}
-else {
-validate37.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs16 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.type !== undefined){
-let data8 = data.type;
-const _errs22 = errors;
-if(typeof data8 !== "string"){
-validate37.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((data8 === "stdio") || (data8 === "http")) || (data8 === "sse"))){
-validate37.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema26.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid0 = _errs22 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-validate37.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate37.errors = vErrors;
-return errors === 0;
-}
-
-export const MeUpdatePreferences_body = validate38;
-const schema67 = {"description":"Request body for changing the caller's preferences.","type":"object","properties":{"preferences":{"description":"New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.","type":"object","additionalProperties":true}},"required":["preferences"],"$id":"spec://export/MeUpdatePreferences_body"};
 
 function validate38(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/MeUpdatePreferences_body" */;
+/*# sourceURL="spec://export/RepositoriesUpdate_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.preferences === undefined) && (missing0 = "preferences")){
-validate38.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.preferences !== undefined){
-let data0 = data.preferences;
+if(data.name !== undefined){
+let data0 = data.name;
 const _errs1 = errors;
-if(errors === _errs1){
-if(data0 && typeof data0 == "object" && !Array.isArray(data0)){
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 200 && func2(data0) > 200){
+validate38.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
 }
 else {
-validate38.errors = [{instancePath:instancePath+"/preferences",schemaPath:"#/properties/preferences/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data0.length < 1){
+validate38.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
+}
+}
+}
+else {
+validate38.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.credential !== undefined){
+let data1 = data.credential;
+const _errs4 = errors;
+const _errs5 = errors;
+let valid2 = false;
+const _errs6 = errors;
+const _errs7 = errors;
+if(errors === _errs7){
+if(typeof data1 === "string"){
+if(!pattern11.test(data1)){
+const err0 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""};
+if(vErrors === null){
+vErrors = [err0];
+}
+else {
+vErrors.push(err0);
+}
+errors++;
+}
+else {
+if(data1.length > 100 && func2(data1) > 100){
+const err1 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"};
+if(vErrors === null){
+vErrors = [err1];
+}
+else {
+vErrors.push(err1);
+}
+errors++;
+}
+else {
+if(data1.length < 1){
+const err2 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+if(vErrors === null){
+vErrors = [err2];
+}
+else {
+vErrors.push(err2);
+}
+errors++;
+}
+}
+}
+}
+else {
+const err3 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err3];
+}
+else {
+vErrors.push(err3);
+}
+errors++;
+}
+}
+var _valid0 = _errs6 === errors;
+valid2 = valid2 || _valid0;
+if(!valid2){
+const _errs9 = errors;
+if(data1 !== null){
+const err4 = {instancePath:instancePath+"/credential",schemaPath:"#/properties/credential/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err4];
+}
+else {
+vErrors.push(err4);
+}
+errors++;
+}
+var _valid0 = _errs9 === errors;
+valid2 = valid2 || _valid0;
+}
+if(!valid2){
+const err5 = {instancePath:instancePath+"/credential",schemaPath:"#/properties/credential/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err5];
+}
+else {
+vErrors.push(err5);
+}
+errors++;
+validate38.errors = vErrors;
+return false;
+}
+else {
+errors = _errs5;
+if(vErrors !== null){
+if(_errs5){
+vErrors.length = _errs5;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.setupCommand !== undefined){
+let data2 = data.setupCommand;
+const _errs11 = errors;
+const _errs12 = errors;
+let valid4 = false;
+const _errs13 = errors;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data2 === "string"){
+if(data2.length > 4000 && func2(data2) > 4000){
+const err6 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
+if(vErrors === null){
+vErrors = [err6];
+}
+else {
+vErrors.push(err6);
+}
+errors++;
+}
+else {
+if(data2.length < 1){
+const err7 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+if(vErrors === null){
+vErrors = [err7];
+}
+else {
+vErrors.push(err7);
+}
+errors++;
+}
+}
+}
+else {
+const err8 = {instancePath:instancePath+"/setupCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err8];
+}
+else {
+vErrors.push(err8);
+}
+errors++;
+}
+}
+var _valid1 = _errs13 === errors;
+valid4 = valid4 || _valid1;
+if(!valid4){
+const _errs16 = errors;
+if(data2 !== null){
+const err9 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err9];
+}
+else {
+vErrors.push(err9);
+}
+errors++;
+}
+var _valid1 = _errs16 === errors;
+valid4 = valid4 || _valid1;
+}
+if(!valid4){
+const err10 = {instancePath:instancePath+"/setupCommand",schemaPath:"#/properties/setupCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err10];
+}
+else {
+vErrors.push(err10);
+}
+errors++;
+validate38.errors = vErrors;
+return false;
+}
+else {
+errors = _errs12;
+if(vErrors !== null){
+if(_errs12){
+vErrors.length = _errs12;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.copyFiles !== undefined){
+let data3 = data.copyFiles;
+const _errs18 = errors;
+const _errs19 = errors;
+let valid6 = false;
+const _errs20 = errors;
+if(!(validate39(data3, {instancePath:instancePath+"/copyFiles",parentData:data,parentDataProperty:"copyFiles",rootData}))){
+vErrors = vErrors === null ? validate39.errors : vErrors.concat(validate39.errors);
+errors = vErrors.length;
+}
+var _valid2 = _errs20 === errors;
+valid6 = valid6 || _valid2;
+if(!valid6){
+const _errs21 = errors;
+if(data3 !== null){
+const err11 = {instancePath:instancePath+"/copyFiles",schemaPath:"#/properties/copyFiles/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err11];
+}
+else {
+vErrors.push(err11);
+}
+errors++;
+}
+var _valid2 = _errs21 === errors;
+valid6 = valid6 || _valid2;
+}
+if(!valid6){
+const err12 = {instancePath:instancePath+"/copyFiles",schemaPath:"#/properties/copyFiles/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err12];
+}
+else {
+vErrors.push(err12);
+}
+errors++;
+validate38.errors = vErrors;
+return false;
+}
+else {
+errors = _errs19;
+if(vErrors !== null){
+if(_errs19){
+vErrors.length = _errs19;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
 }
 }
 }
@@ -2498,10 +2531,1124 @@ validate38.errors = vErrors;
 return errors === 0;
 }
 
-export const MeWriteDevice_body = validate39;
-const schema68 = {"description":"Request body for creating or replacing a device.","type":"object","properties":{"name":{"description":"Display name.","type":"string","minLength":1,"maxLength":200},"platform":{"description":"Platform of the device, for example `ios` or `web`.","type":"string","maxLength":64},"pushToken":{"description":"Push notification token.","type":"string","maxLength":4096},"capabilities":{"description":"Capabilities of the device, defined by the client.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":["name"],"$id":"spec://export/MeWriteDevice_body"};
+export const SessionCommitsCreate_body = validate41;
+const schema68 = {"description":"Request body for committing files of the workspace.","type":"object","properties":{"message":{"description":"Message of the commit.","type":"string","minLength":1,"maxLength":65536},"tree":{"description":"Tree of the working files that was reviewed: `to` of the changes.","$ref":"spec://protocol/#/$defs/GitObjectId"},"paths":{"description":"Changed files to commit. By default all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"minItems":1,"maxItems":10000}},"required":["message","tree"],"$id":"spec://export/SessionCommitsCreate_body"};
+const schema69 = {"description":"Full hash of a commit or tree.","type":"string","pattern":"^[0-9a-f]{40}$"};
+const schema70 = {"description":"Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the\npath is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.","type":"string","maxLength":4096};
+const pattern13 = new RegExp("^[0-9a-f]{40}$", "");
 
-function validate39(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate41(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SessionCommitsCreate_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.message === undefined) && (missing0 = "message")) || ((data.tree === undefined) && (missing0 = "tree"))){
+validate41.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.message !== undefined){
+let data0 = data.message;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 65536 && func2(data0) > 65536){
+validate41.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate41.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate41.errors = [{instancePath:instancePath+"/message",schemaPath:"#/properties/message/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.tree !== undefined){
+let data1 = data.tree;
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern13.test(data1)){
+validate41.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+else {
+validate41.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.paths !== undefined){
+let data2 = data.paths;
+const _errs6 = errors;
+if(errors === _errs6){
+if(Array.isArray(data2)){
+if(data2.length > 10000){
+validate41.errors = [{instancePath:instancePath+"/paths",schemaPath:"#/properties/paths/maxItems",keyword:"maxItems",params:{limit: 10000},message:"must NOT have more than 10000 items"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate41.errors = [{instancePath:instancePath+"/paths",schemaPath:"#/properties/paths/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+return false;
+}
+else {
+var valid2 = true;
+const len0 = data2.length;
+for(let i0=0; i0<len0; i0++){
+let data3 = data2[i0];
+const _errs8 = errors;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(data3.length > 4096 && func2(data3) > 4096){
+validate41.errors = [{instancePath:instancePath+"/paths/" + i0,schemaPath:"spec://protocol/#/$defs/WorkspacePath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+}
+else {
+validate41.errors = [{instancePath:instancePath+"/paths/" + i0,schemaPath:"spec://protocol/#/$defs/WorkspacePath/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid2 = _errs8 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+}
+else {
+validate41.errors = [{instancePath:instancePath+"/paths",schemaPath:"#/properties/paths/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate41.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate41.errors = vErrors;
+return errors === 0;
+}
+
+export const SessionCommitsDeliver_body = validate42;
+const schema71 = {"description":"Request body for bringing work into the folder of a repository.","type":"object","properties":{"commit":{"description":"A commit of the session. For `apply` it can also be a checkpoint.","$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery.","$ref":"spec://protocol/#/$defs/DeliveryKind","default":"branch"},"replaces":{"description":"For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.","$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"],"$id":"spec://export/SessionCommitsDeliver_body"};
+const schema73 = {"description":"Way in which work gets into the folder of a repository.\n- `branch`: the folder gets the session's branch. Its files and its HEAD stay unchanged.\n- `merge`: the commit is merged into the branch that is checked out.\n- `apply`: the difference since the session began is applied to the working files, without a commit.","type":"string","enum":["branch","merge","apply"]};
+
+function validate42(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SessionCommitsDeliver_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.how === undefined){
+data.how = "branch";
+}
+let missing0;
+if((data.commit === undefined) && (missing0 = "commit")){
+validate42.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.commit !== undefined){
+let data0 = data.commit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern13.test(data0)){
+validate42.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+else {
+validate42.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.how;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+validate42.errors = [{instancePath:instancePath+"/how",schemaPath:"spec://protocol/#/$defs/DeliveryKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data1 === "branch") || (data1 === "merge")) || (data1 === "apply"))){
+validate42.errors = [{instancePath:instancePath+"/how",schemaPath:"spec://protocol/#/$defs/DeliveryKind/enum",keyword:"enum",params:{allowedValues: schema73.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs4 === errors;
+if(valid0){
+if(data.replaces !== undefined){
+let data2 = data.replaces;
+const _errs7 = errors;
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data2 === "string"){
+if(!pattern13.test(data2)){
+validate42.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+else {
+validate42.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate42.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate42.errors = vErrors;
+return errors === 0;
+}
+
+export const SessionPullRequestsPush_body = validate43;
+const schema75 = {"description":"Request body for pushing a commit.","type":"object","properties":{"commit":{"description":"A commit of the session.","$ref":"spec://protocol/#/$defs/GitObjectId"},"replaces":{"description":"The commit of the branch at the server that may be replaced although `commit` does not contain it.","$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"],"$id":"spec://export/SessionPullRequestsPush_body"};
+
+function validate43(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SessionPullRequestsPush_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.commit === undefined) && (missing0 = "commit")){
+validate43.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.commit !== undefined){
+let data0 = data.commit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern13.test(data0)){
+validate43.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+else {
+validate43.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.replaces !== undefined){
+let data1 = data.replaces;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern13.test(data1)){
+validate43.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+else {
+validate43.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate43.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate43.errors = vErrors;
+return errors === 0;
+}
+
+export const SessionPullRequestsPropose_body = validate44;
+const schema78 = {"description":"Request body for creating or updating the pull request of a session.","type":"object","properties":{"commit":{"description":"A commit of the session.","$ref":"spec://protocol/#/$defs/GitObjectId"},"replaces":{"description":"The commit of the branch at the server that may be replaced although `commit` does not contain it.","$ref":"spec://protocol/#/$defs/GitObjectId"},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown. Unchanged if it is omitted.","$ref":"spec://protocol/#/$defs/GithubText"},"base":{"description":"Branch that the changes are for. By default the one that the session began from. Unchanged if it is omitted.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet. Unchanged if it is omitted.","type":"boolean"}},"required":["commit","title"],"$id":"spec://export/SessionPullRequestsPropose_body"};
+const schema81 = {"description":"Title of an issue or pull request.","type":"string","minLength":1,"maxLength":256};
+const schema82 = {"description":"Text in Markdown.","type":"string","maxLength":65536};
+
+function validate44(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SessionPullRequestsPropose_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.commit === undefined) && (missing0 = "commit")) || ((data.title === undefined) && (missing0 = "title"))){
+validate44.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.commit !== undefined){
+let data0 = data.commit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern13.test(data0)){
+validate44.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+else {
+validate44.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.replaces !== undefined){
+let data1 = data.replaces;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern13.test(data1)){
+validate44.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+else {
+validate44.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.title !== undefined){
+let data2 = data.title;
+const _errs7 = errors;
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data2 === "string"){
+if(data2.length > 256 && func2(data2) > 256){
+validate44.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate44.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate44.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.body !== undefined){
+let data3 = data.body;
+const _errs10 = errors;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data3 === "string"){
+if(data3.length > 65536 && func2(data3) > 65536){
+validate44.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+return false;
+}
+}
+else {
+validate44.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.base !== undefined){
+let data4 = data.base;
+const _errs13 = errors;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data4 === "string"){
+if(!pattern4.test(data4)){
+validate44.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+return false;
+}
+else {
+if(data4.length > 250 && func2(data4) > 250){
+validate44.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
+validate44.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate44.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.draft !== undefined){
+const _errs16 = errors;
+if(typeof data.draft !== "boolean"){
+validate44.errors = [{instancePath:instancePath+"/draft",schemaPath:"#/properties/draft/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate44.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate44.errors = vErrors;
+return errors === 0;
+}
+
+export const FilesSign_body = validate45;
+const schema84 = {"description":"Request body for signing a link.","type":"object","properties":{"expiresInSeconds":{"description":"Time for which the link is valid, in seconds.","type":"integer","minimum":60,"maximum":3600,"default":300}},"required":[],"$id":"spec://export/FilesSign_body"};
+
+function validate45(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/FilesSign_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.expiresInSeconds === undefined){
+data.expiresInSeconds = 300;
+}
+let data0 = data.expiresInSeconds;
+const _errs1 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+validate45.errors = [{instancePath:instancePath+"/expiresInSeconds",schemaPath:"#/properties/expiresInSeconds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs1){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 3600 || isNaN(data0)){
+validate45.errors = [{instancePath:instancePath+"/expiresInSeconds",schemaPath:"#/properties/expiresInSeconds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600},message:"must be <= 3600"}];
+return false;
+}
+else {
+if(data0 < 60 || isNaN(data0)){
+validate45.errors = [{instancePath:instancePath+"/expiresInSeconds",schemaPath:"#/properties/expiresInSeconds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 60},message:"must be >= 60"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate45.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate45.errors = vErrors;
+return errors === 0;
+}
+
+export const AgentSignInsStart_body = validate46;
+const schema85 = {"description":"Request to sign an agent in.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"methodId":{"description":"One of the agent's methods; with another one the sign-in fails. Defaults to the first.","type":"string","minLength":1,"maxLength":256}},"required":["agentType"],"$id":"spec://export/AgentSignInsStart_body"};
+
+function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/AgentSignInsStart_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.agentType === undefined) && (missing0 = "agentType")){
+validate46.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.agentType !== undefined){
+let data0 = data.agentType;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern0.test(data0)){
+validate46.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func2(data0) > 64){
+validate46.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate46.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate46.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.methodId !== undefined){
+let data1 = data.methodId;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 256 && func2(data1) > 256){
+validate46.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate46.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate46.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate46.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate46.errors = vErrors;
+return errors === 0;
+}
+
+export const AgentSignInsSendCode_body = validate47;
+const schema87 = {"description":"A code that completes a sign-in.","type":"object","properties":{"code":{"description":"The code that the linked page shows.","type":"string","minLength":1,"maxLength":4096,"pattern":"^[!-~]+$"}},"required":["code"],"$id":"spec://export/AgentSignInsSendCode_body"};
+const pattern22 = new RegExp("^[!-~]+$", "");
+
+function validate47(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/AgentSignInsSendCode_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.code === undefined) && (missing0 = "code")){
+validate47.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.code !== undefined){
+let data0 = data.code;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(!pattern22.test(data0)){
+validate47.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/pattern",keyword:"pattern",params:{pattern: "^[!-~]+$"},message:"must match pattern \""+"^[!-~]+$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 4096 && func2(data0) > 4096){
+validate47.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate47.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate47.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate47.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate47.errors = vErrors;
+return errors === 0;
+}
+
+export const SessionMcpServersWrite_body = validate48;
+const schema88 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[],"$id":"spec://export/SessionMcpServersWrite_body"};
+
+function validate48(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SessionMcpServersWrite_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.command !== undefined){
+let data0 = data.command;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 4096 && func2(data0) > 4096){
+validate48.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate48.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate48.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.args !== undefined){
+let data1 = data.args;
+const _errs3 = errors;
+if(errors === _errs3){
+if(Array.isArray(data1)){
+if(data1.length > 200){
+validate48.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
+return false;
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs5 = errors;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 16384 && func2(data2) > 16384){
+validate48.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate48.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid1 = _errs5 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+validate48.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.env !== undefined){
+let data3 = data.env;
+const _errs8 = errors;
+if(errors === _errs8){
+if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
+for(const key0 in data3){
+let data4 = data3[key0];
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 16384 && func2(data4) > 16384){
+validate48.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate48.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid3 = _errs11 === errors;
+if(!valid3){
+break;
+}
+}
+}
+else {
+validate48.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.url !== undefined){
+let data5 = data.url;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data5 === "string"){
+if(data5.length > 4096 && func2(data5) > 4096){
+validate48.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data5.length < 1){
+validate48.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate48.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.headers !== undefined){
+let data6 = data.headers;
+const _errs16 = errors;
+if(errors === _errs16){
+if(data6 && typeof data6 == "object" && !Array.isArray(data6)){
+for(const key1 in data6){
+let data7 = data6[key1];
+const _errs19 = errors;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data7 === "string"){
+if(data7.length > 16384 && func2(data7) > 16384){
+validate48.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate48.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid5 = _errs19 === errors;
+if(!valid5){
+break;
+}
+}
+}
+else {
+validate48.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.type !== undefined){
+let data8 = data.type;
+const _errs22 = errors;
+if(typeof data8 !== "string"){
+validate48.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data8 === "stdio") || (data8 === "http")) || (data8 === "sse"))){
+validate48.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema29.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate48.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate48.errors = vErrors;
+return errors === 0;
+}
+
+export const AgentMcpServersWrite_body = validate49;
+const schema93 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[],"$id":"spec://export/AgentMcpServersWrite_body"};
+
+function validate49(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/AgentMcpServersWrite_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.command !== undefined){
+let data0 = data.command;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 4096 && func2(data0) > 4096){
+validate49.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate49.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate49.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.args !== undefined){
+let data1 = data.args;
+const _errs3 = errors;
+if(errors === _errs3){
+if(Array.isArray(data1)){
+if(data1.length > 200){
+validate49.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
+return false;
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs5 = errors;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 16384 && func2(data2) > 16384){
+validate49.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate49.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid1 = _errs5 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+validate49.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.env !== undefined){
+let data3 = data.env;
+const _errs8 = errors;
+if(errors === _errs8){
+if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
+for(const key0 in data3){
+let data4 = data3[key0];
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 16384 && func2(data4) > 16384){
+validate49.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate49.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid3 = _errs11 === errors;
+if(!valid3){
+break;
+}
+}
+}
+else {
+validate49.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.url !== undefined){
+let data5 = data.url;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data5 === "string"){
+if(data5.length > 4096 && func2(data5) > 4096){
+validate49.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data5.length < 1){
+validate49.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate49.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.headers !== undefined){
+let data6 = data.headers;
+const _errs16 = errors;
+if(errors === _errs16){
+if(data6 && typeof data6 == "object" && !Array.isArray(data6)){
+for(const key1 in data6){
+let data7 = data6[key1];
+const _errs19 = errors;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data7 === "string"){
+if(data7.length > 16384 && func2(data7) > 16384){
+validate49.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate49.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid5 = _errs19 === errors;
+if(!valid5){
+break;
+}
+}
+}
+else {
+validate49.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.type !== undefined){
+let data8 = data.type;
+const _errs22 = errors;
+if(typeof data8 !== "string"){
+validate49.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data8 === "stdio") || (data8 === "http")) || (data8 === "sse"))){
+validate49.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema29.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate49.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate49.errors = vErrors;
+return errors === 0;
+}
+
+export const MeUpdatePreferences_body = validate50;
+const schema98 = {"description":"Request body for changing the caller's preferences.","type":"object","properties":{"preferences":{"description":"New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.","type":"object","additionalProperties":true}},"required":["preferences"],"$id":"spec://export/MeUpdatePreferences_body"};
+
+function validate50(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/MeUpdatePreferences_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.preferences === undefined) && (missing0 = "preferences")){
+validate50.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.preferences !== undefined){
+let data0 = data.preferences;
+const _errs1 = errors;
+if(errors === _errs1){
+if(data0 && typeof data0 == "object" && !Array.isArray(data0)){
+}
+else {
+validate50.errors = [{instancePath:instancePath+"/preferences",schemaPath:"#/properties/preferences/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate50.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate50.errors = vErrors;
+return errors === 0;
+}
+
+export const MeWriteDevice_body = validate51;
+const schema99 = {"description":"Request body for creating or replacing a device.","type":"object","properties":{"name":{"description":"Display name.","type":"string","minLength":1,"maxLength":200},"platform":{"description":"Platform of the device, for example `ios` or `web`.","type":"string","maxLength":64},"pushToken":{"description":"Push notification token.","type":"string","maxLength":4096},"capabilities":{"description":"Capabilities of the device, defined by the client.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":["name"],"$id":"spec://export/MeWriteDevice_body"};
+
+function validate51(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/MeWriteDevice_body" */;
 let vErrors = null;
 let errors = 0;
@@ -2509,7 +3656,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate39.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate51.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -2519,18 +3666,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate39.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate51.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate39.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate51.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate39.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate51.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -2546,12 +3693,12 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(typeof data1 === "string"){
 if(data1.length > 64 && func2(data1) > 64){
-validate39.errors = [{instancePath:instancePath+"/platform",schemaPath:"#/properties/platform/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate51.errors = [{instancePath:instancePath+"/platform",schemaPath:"#/properties/platform/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 }
 else {
-validate39.errors = [{instancePath:instancePath+"/platform",schemaPath:"#/properties/platform/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate51.errors = [{instancePath:instancePath+"/platform",schemaPath:"#/properties/platform/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -2567,12 +3714,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data2 === "string"){
 if(data2.length > 4096 && func2(data2) > 4096){
-validate39.errors = [{instancePath:instancePath+"/pushToken",schemaPath:"#/properties/pushToken/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+validate51.errors = [{instancePath:instancePath+"/pushToken",schemaPath:"#/properties/pushToken/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 }
 else {
-validate39.errors = [{instancePath:instancePath+"/pushToken",schemaPath:"#/properties/pushToken/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate51.errors = [{instancePath:instancePath+"/pushToken",schemaPath:"#/properties/pushToken/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -2585,15 +3732,15 @@ if(valid0){
 if(data.capabilities !== undefined){
 let data3 = data.capabilities;
 const _errs7 = errors;
-if(func10(data3) > 16384){
-validate39.errors = [{instancePath:instancePath+"/capabilities",schemaPath:"#/properties/capabilities/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+if(func12(data3) > 16384){
+validate51.errors = [{instancePath:instancePath+"/capabilities",schemaPath:"#/properties/capabilities/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
 if(errors === _errs7){
 if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
 }
 else {
-validate39.errors = [{instancePath:instancePath+"/capabilities",schemaPath:"#/properties/capabilities/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate51.errors = [{instancePath:instancePath+"/capabilities",schemaPath:"#/properties/capabilities/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -2608,21 +3755,21 @@ var valid0 = true;
 }
 }
 else {
-validate39.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate51.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate39.errors = vErrors;
+validate51.errors = vErrors;
 return errors === 0;
 }
 
-export const NotificationsReplace_body = validate40;
-const schema69 = {"description":"Notification settings of a person. Stored as the preference `notifications`.","type":"object","properties":{"channels":{"description":"Channels by kind of notification.","$ref":"spec://protocol/#/$defs/NotificationChannels","default":{}},"quietHours":{"$ref":"spec://protocol/#/$defs/QuietHours"},"timeZone":{"description":"Time zone of the quiet hours.","$ref":"spec://protocol/#/$defs/TimeZone","default":"UTC"},"webhookUrl":{"description":"URL that receives a `WebhookNotification` for each notification, for example an incoming webhook of a chat. Addresses in private networks\nfail, unless the operator permits them.","type":"string","maxLength":2048,"pattern":"^https?://"}},"required":[],"$id":"spec://export/NotificationsReplace_body"};
-const schema82 = {"description":"Name of a time zone in the IANA database, for example `Europe/Vienna`.","type":"string","maxLength":64,"pattern":"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"};
-const schema70 = {"description":"Channels of each kind of notification. A kind that is missing has its default: all channels, and for `turnEnded` none.","type":"object","properties":{"request":{"description":"An agent waits for an answer or a permission.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"turnEnded":{"description":"A turn of the person ended while nobody had the session open.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"jobDead":{"description":"A job failed permanently.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"webhookDisabled":{"description":"A webhook was disabled.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"automationFailed":{"description":"A run of an automation failed.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"budgetExceeded":{"description":"A soft limit of the budget was exceeded.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"approval":{"description":"An automation waits for a decision.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"report":{"description":"An automation reports a result.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4}},"required":[]};
-const schema71 = {"description":"Way to reach a person.","type":"string","enum":["inbox","email","push","webhook"]};
+export const NotificationsReplace_body = validate52;
+const schema100 = {"description":"Notification settings of a person. Stored as the preference `notifications`.","type":"object","properties":{"channels":{"description":"Channels by kind of notification.","$ref":"spec://protocol/#/$defs/NotificationChannels","default":{}},"quietHours":{"$ref":"spec://protocol/#/$defs/QuietHours"},"timeZone":{"description":"Time zone of the quiet hours.","$ref":"spec://protocol/#/$defs/TimeZone","default":"UTC"},"webhookUrl":{"description":"URL that receives a `WebhookNotification` for each notification, for example an incoming webhook of a chat. Addresses in private networks\nfail, unless the operator permits them.","type":"string","maxLength":2048,"pattern":"^https?://"}},"required":[],"$id":"spec://export/NotificationsReplace_body"};
+const schema113 = {"description":"Name of a time zone in the IANA database, for example `Europe/Vienna`.","type":"string","maxLength":64,"pattern":"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"};
+const schema101 = {"description":"Channels of each kind of notification. A kind that is missing has its default: all channels, and for `turnEnded` none.","type":"object","properties":{"request":{"description":"An agent waits for an answer or a permission.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"turnEnded":{"description":"A turn of the person ended while nobody had the session open.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"jobDead":{"description":"A job failed permanently.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"webhookDisabled":{"description":"A webhook was disabled.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"automationFailed":{"description":"A run of an automation failed.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"budgetExceeded":{"description":"A soft limit of the budget was exceeded.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"approval":{"description":"An automation waits for a decision.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"report":{"description":"An automation reports a result.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4}},"required":[]};
+const schema102 = {"description":"Way to reach a person.","type":"string","enum":["inbox","email","push","webhook"]};
 
-function validate41(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -2633,7 +3780,7 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(Array.isArray(data0)){
 if(data0.length > 4){
-validate41.errors = [{instancePath:instancePath+"/request",schemaPath:"#/properties/request/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate53.errors = [{instancePath:instancePath+"/request",schemaPath:"#/properties/request/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -2643,11 +3790,11 @@ for(let i0=0; i0<len0; i0++){
 let data1 = data0[i0];
 const _errs3 = errors;
 if(typeof data1 !== "string"){
-validate41.errors = [{instancePath:instancePath+"/request/" + i0,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate53.errors = [{instancePath:instancePath+"/request/" + i0,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data1 === "inbox") || (data1 === "email")) || (data1 === "push")) || (data1 === "webhook"))){
-validate41.errors = [{instancePath:instancePath+"/request/" + i0,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema71.enum},message:"must be equal to one of the allowed values"}];
+validate53.errors = [{instancePath:instancePath+"/request/" + i0,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema102.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid1 = _errs3 === errors;
@@ -2658,7 +3805,7 @@ break;
 }
 }
 else {
-validate41.errors = [{instancePath:instancePath+"/request",schemaPath:"#/properties/request/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate53.errors = [{instancePath:instancePath+"/request",schemaPath:"#/properties/request/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -2674,7 +3821,7 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(Array.isArray(data2)){
 if(data2.length > 4){
-validate41.errors = [{instancePath:instancePath+"/turnEnded",schemaPath:"#/properties/turnEnded/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate53.errors = [{instancePath:instancePath+"/turnEnded",schemaPath:"#/properties/turnEnded/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -2684,11 +3831,11 @@ for(let i1=0; i1<len1; i1++){
 let data3 = data2[i1];
 const _errs8 = errors;
 if(typeof data3 !== "string"){
-validate41.errors = [{instancePath:instancePath+"/turnEnded/" + i1,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate53.errors = [{instancePath:instancePath+"/turnEnded/" + i1,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data3 === "inbox") || (data3 === "email")) || (data3 === "push")) || (data3 === "webhook"))){
-validate41.errors = [{instancePath:instancePath+"/turnEnded/" + i1,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema71.enum},message:"must be equal to one of the allowed values"}];
+validate53.errors = [{instancePath:instancePath+"/turnEnded/" + i1,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema102.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid3 = _errs8 === errors;
@@ -2699,7 +3846,7 @@ break;
 }
 }
 else {
-validate41.errors = [{instancePath:instancePath+"/turnEnded",schemaPath:"#/properties/turnEnded/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate53.errors = [{instancePath:instancePath+"/turnEnded",schemaPath:"#/properties/turnEnded/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -2715,7 +3862,7 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(Array.isArray(data4)){
 if(data4.length > 4){
-validate41.errors = [{instancePath:instancePath+"/jobDead",schemaPath:"#/properties/jobDead/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate53.errors = [{instancePath:instancePath+"/jobDead",schemaPath:"#/properties/jobDead/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -2725,11 +3872,11 @@ for(let i2=0; i2<len2; i2++){
 let data5 = data4[i2];
 const _errs13 = errors;
 if(typeof data5 !== "string"){
-validate41.errors = [{instancePath:instancePath+"/jobDead/" + i2,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate53.errors = [{instancePath:instancePath+"/jobDead/" + i2,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data5 === "inbox") || (data5 === "email")) || (data5 === "push")) || (data5 === "webhook"))){
-validate41.errors = [{instancePath:instancePath+"/jobDead/" + i2,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema71.enum},message:"must be equal to one of the allowed values"}];
+validate53.errors = [{instancePath:instancePath+"/jobDead/" + i2,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema102.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid5 = _errs13 === errors;
@@ -2740,7 +3887,7 @@ break;
 }
 }
 else {
-validate41.errors = [{instancePath:instancePath+"/jobDead",schemaPath:"#/properties/jobDead/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate53.errors = [{instancePath:instancePath+"/jobDead",schemaPath:"#/properties/jobDead/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -2756,7 +3903,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(Array.isArray(data6)){
 if(data6.length > 4){
-validate41.errors = [{instancePath:instancePath+"/webhookDisabled",schemaPath:"#/properties/webhookDisabled/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate53.errors = [{instancePath:instancePath+"/webhookDisabled",schemaPath:"#/properties/webhookDisabled/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -2766,11 +3913,11 @@ for(let i3=0; i3<len3; i3++){
 let data7 = data6[i3];
 const _errs18 = errors;
 if(typeof data7 !== "string"){
-validate41.errors = [{instancePath:instancePath+"/webhookDisabled/" + i3,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate53.errors = [{instancePath:instancePath+"/webhookDisabled/" + i3,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data7 === "inbox") || (data7 === "email")) || (data7 === "push")) || (data7 === "webhook"))){
-validate41.errors = [{instancePath:instancePath+"/webhookDisabled/" + i3,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema71.enum},message:"must be equal to one of the allowed values"}];
+validate53.errors = [{instancePath:instancePath+"/webhookDisabled/" + i3,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema102.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid7 = _errs18 === errors;
@@ -2781,7 +3928,7 @@ break;
 }
 }
 else {
-validate41.errors = [{instancePath:instancePath+"/webhookDisabled",schemaPath:"#/properties/webhookDisabled/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate53.errors = [{instancePath:instancePath+"/webhookDisabled",schemaPath:"#/properties/webhookDisabled/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -2797,7 +3944,7 @@ const _errs21 = errors;
 if(errors === _errs21){
 if(Array.isArray(data8)){
 if(data8.length > 4){
-validate41.errors = [{instancePath:instancePath+"/automationFailed",schemaPath:"#/properties/automationFailed/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate53.errors = [{instancePath:instancePath+"/automationFailed",schemaPath:"#/properties/automationFailed/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -2807,11 +3954,11 @@ for(let i4=0; i4<len4; i4++){
 let data9 = data8[i4];
 const _errs23 = errors;
 if(typeof data9 !== "string"){
-validate41.errors = [{instancePath:instancePath+"/automationFailed/" + i4,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate53.errors = [{instancePath:instancePath+"/automationFailed/" + i4,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data9 === "inbox") || (data9 === "email")) || (data9 === "push")) || (data9 === "webhook"))){
-validate41.errors = [{instancePath:instancePath+"/automationFailed/" + i4,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema71.enum},message:"must be equal to one of the allowed values"}];
+validate53.errors = [{instancePath:instancePath+"/automationFailed/" + i4,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema102.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid9 = _errs23 === errors;
@@ -2822,7 +3969,7 @@ break;
 }
 }
 else {
-validate41.errors = [{instancePath:instancePath+"/automationFailed",schemaPath:"#/properties/automationFailed/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate53.errors = [{instancePath:instancePath+"/automationFailed",schemaPath:"#/properties/automationFailed/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -2838,7 +3985,7 @@ const _errs26 = errors;
 if(errors === _errs26){
 if(Array.isArray(data10)){
 if(data10.length > 4){
-validate41.errors = [{instancePath:instancePath+"/budgetExceeded",schemaPath:"#/properties/budgetExceeded/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate53.errors = [{instancePath:instancePath+"/budgetExceeded",schemaPath:"#/properties/budgetExceeded/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -2848,11 +3995,11 @@ for(let i5=0; i5<len5; i5++){
 let data11 = data10[i5];
 const _errs28 = errors;
 if(typeof data11 !== "string"){
-validate41.errors = [{instancePath:instancePath+"/budgetExceeded/" + i5,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate53.errors = [{instancePath:instancePath+"/budgetExceeded/" + i5,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data11 === "inbox") || (data11 === "email")) || (data11 === "push")) || (data11 === "webhook"))){
-validate41.errors = [{instancePath:instancePath+"/budgetExceeded/" + i5,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema71.enum},message:"must be equal to one of the allowed values"}];
+validate53.errors = [{instancePath:instancePath+"/budgetExceeded/" + i5,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema102.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid11 = _errs28 === errors;
@@ -2863,7 +4010,7 @@ break;
 }
 }
 else {
-validate41.errors = [{instancePath:instancePath+"/budgetExceeded",schemaPath:"#/properties/budgetExceeded/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate53.errors = [{instancePath:instancePath+"/budgetExceeded",schemaPath:"#/properties/budgetExceeded/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -2879,7 +4026,7 @@ const _errs31 = errors;
 if(errors === _errs31){
 if(Array.isArray(data12)){
 if(data12.length > 4){
-validate41.errors = [{instancePath:instancePath+"/approval",schemaPath:"#/properties/approval/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate53.errors = [{instancePath:instancePath+"/approval",schemaPath:"#/properties/approval/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -2889,11 +4036,11 @@ for(let i6=0; i6<len6; i6++){
 let data13 = data12[i6];
 const _errs33 = errors;
 if(typeof data13 !== "string"){
-validate41.errors = [{instancePath:instancePath+"/approval/" + i6,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate53.errors = [{instancePath:instancePath+"/approval/" + i6,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data13 === "inbox") || (data13 === "email")) || (data13 === "push")) || (data13 === "webhook"))){
-validate41.errors = [{instancePath:instancePath+"/approval/" + i6,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema71.enum},message:"must be equal to one of the allowed values"}];
+validate53.errors = [{instancePath:instancePath+"/approval/" + i6,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema102.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid13 = _errs33 === errors;
@@ -2904,7 +4051,7 @@ break;
 }
 }
 else {
-validate41.errors = [{instancePath:instancePath+"/approval",schemaPath:"#/properties/approval/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate53.errors = [{instancePath:instancePath+"/approval",schemaPath:"#/properties/approval/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -2920,7 +4067,7 @@ const _errs36 = errors;
 if(errors === _errs36){
 if(Array.isArray(data14)){
 if(data14.length > 4){
-validate41.errors = [{instancePath:instancePath+"/report",schemaPath:"#/properties/report/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate53.errors = [{instancePath:instancePath+"/report",schemaPath:"#/properties/report/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -2930,11 +4077,11 @@ for(let i7=0; i7<len7; i7++){
 let data15 = data14[i7];
 const _errs38 = errors;
 if(typeof data15 !== "string"){
-validate41.errors = [{instancePath:instancePath+"/report/" + i7,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate53.errors = [{instancePath:instancePath+"/report/" + i7,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data15 === "inbox") || (data15 === "email")) || (data15 === "push")) || (data15 === "webhook"))){
-validate41.errors = [{instancePath:instancePath+"/report/" + i7,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema71.enum},message:"must be equal to one of the allowed values"}];
+validate53.errors = [{instancePath:instancePath+"/report/" + i7,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema102.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid15 = _errs38 === errors;
@@ -2945,7 +4092,7 @@ break;
 }
 }
 else {
-validate41.errors = [{instancePath:instancePath+"/report",schemaPath:"#/properties/report/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate53.errors = [{instancePath:instancePath+"/report",schemaPath:"#/properties/report/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -2963,19 +4110,19 @@ var valid0 = true;
 }
 }
 else {
-validate41.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate53.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate41.errors = vErrors;
+validate53.errors = vErrors;
 return errors === 0;
 }
 
-const schema79 = {"description":"Hours in which emails, push messages and webhooks wait. The inbox is always up to date.","type":"object","properties":{"from":{"description":"Start time, in the time zone of the settings.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"exceptRequests":{"description":"Whether requests of agents and approvals are sent nevertheless.","type":"boolean","default":false}},"required":["from","to"]};
-const schema80 = {"description":"Time of a day, for example `22:00`.","type":"string","pattern":"^([01]\\d|2[0-3]):[0-5]\\d$"};
-const pattern11 = new RegExp("^([01]\\d|2[0-3]):[0-5]\\d$", "");
+const schema110 = {"description":"Hours in which emails, push messages and webhooks wait. The inbox is always up to date.","type":"object","properties":{"from":{"description":"Start time, in the time zone of the settings.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"exceptRequests":{"description":"Whether requests of agents and approvals are sent nevertheless.","type":"boolean","default":false}},"required":["from","to"]};
+const schema111 = {"description":"Time of a day, for example `22:00`.","type":"string","pattern":"^([01]\\d|2[0-3]):[0-5]\\d$"};
+const pattern23 = new RegExp("^([01]\\d|2[0-3]):[0-5]\\d$", "");
 
-function validate43(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -2985,7 +4132,7 @@ data.exceptRequests = false;
 }
 let missing0;
 if(((data.from === undefined) && (missing0 = "from")) || ((data.to === undefined) && (missing0 = "to"))){
-validate43.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate55.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -2995,13 +4142,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern11.test(data0)){
-validate43.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
+if(!pattern23.test(data0)){
+validate55.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
 return false;
 }
 }
 else {
-validate43.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate55.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3017,13 +4164,13 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern11.test(data1)){
-validate43.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
+if(!pattern23.test(data1)){
+validate55.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
 return false;
 }
 }
 else {
-validate43.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate55.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3035,7 +4182,7 @@ var valid0 = true;
 if(valid0){
 const _errs7 = errors;
 if(typeof data.exceptRequests !== "boolean"){
-validate43.errors = [{instancePath:instancePath+"/exceptRequests",schemaPath:"#/properties/exceptRequests/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate55.errors = [{instancePath:instancePath+"/exceptRequests",schemaPath:"#/properties/exceptRequests/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs7 === errors;
@@ -3044,18 +4191,18 @@ var valid0 = _errs7 === errors;
 }
 }
 else {
-validate43.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate55.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate43.errors = vErrors;
+validate55.errors = vErrors;
 return errors === 0;
 }
 
-const pattern13 = new RegExp("^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$", "");
-const pattern14 = new RegExp("^https?://", "");
+const pattern25 = new RegExp("^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$", "");
+const pattern26 = new RegExp("^https?://", "");
 
-function validate40(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/NotificationsReplace_body" */;
 let vErrors = null;
 let errors = 0;
@@ -3068,16 +4215,16 @@ if(data.timeZone === undefined){
 data.timeZone = "UTC";
 }
 const _errs1 = errors;
-if(!(validate41(data.channels, {instancePath:instancePath+"/channels",parentData:data,parentDataProperty:"channels",rootData}))){
-vErrors = vErrors === null ? validate41.errors : vErrors.concat(validate41.errors);
+if(!(validate53(data.channels, {instancePath:instancePath+"/channels",parentData:data,parentDataProperty:"channels",rootData}))){
+vErrors = vErrors === null ? validate53.errors : vErrors.concat(validate53.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
 if(valid0){
 if(data.quietHours !== undefined){
 const _errs2 = errors;
-if(!(validate43(data.quietHours, {instancePath:instancePath+"/quietHours",parentData:data,parentDataProperty:"quietHours",rootData}))){
-vErrors = vErrors === null ? validate43.errors : vErrors.concat(validate43.errors);
+if(!(validate55(data.quietHours, {instancePath:instancePath+"/quietHours",parentData:data,parentDataProperty:"quietHours",rootData}))){
+vErrors = vErrors === null ? validate55.errors : vErrors.concat(validate55.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs2 === errors;
@@ -3091,19 +4238,19 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data2 === "string"){
-if(!pattern13.test(data2)){
-validate40.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
+if(!pattern25.test(data2)){
+validate52.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 64 && func2(data2) > 64){
-validate40.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate52.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 }
 }
 else {
-validate40.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate52.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3114,19 +4261,19 @@ let data3 = data.webhookUrl;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data3 === "string"){
-if(!pattern14.test(data3)){
-validate40.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://"},message:"must match pattern \""+"^https?://"+"\""}];
+if(!pattern26.test(data3)){
+validate52.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://"},message:"must match pattern \""+"^https?://"+"\""}];
 return false;
 }
 else {
 if(data3.length > 2048 && func2(data3) > 2048){
-validate40.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
+validate52.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
 return false;
 }
 }
 }
 else {
-validate40.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate52.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3140,18 +4287,18 @@ var valid0 = true;
 }
 }
 else {
-validate40.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate52.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate40.errors = vErrors;
+validate52.errors = vErrors;
 return errors === 0;
 }
 
-export const NotificationsTest_body = validate45;
-const schema83 = {"description":"Request body for a test.","type":"object","properties":{"channel":{"$ref":"spec://protocol/#/$defs/NotificationChannel"}},"required":["channel"],"$id":"spec://export/NotificationsTest_body"};
+export const NotificationsTest_body = validate57;
+const schema114 = {"description":"Request body for a test.","type":"object","properties":{"channel":{"$ref":"spec://protocol/#/$defs/NotificationChannel"}},"required":["channel"],"$id":"spec://export/NotificationsTest_body"};
 
-function validate45(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/NotificationsTest_body" */;
 let vErrors = null;
 let errors = 0;
@@ -3159,36 +4306,36 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.channel === undefined) && (missing0 = "channel")){
-validate45.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate57.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.channel !== undefined){
 let data0 = data.channel;
 if(typeof data0 !== "string"){
-validate45.errors = [{instancePath:instancePath+"/channel",schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate57.errors = [{instancePath:instancePath+"/channel",schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data0 === "inbox") || (data0 === "email")) || (data0 === "push")) || (data0 === "webhook"))){
-validate45.errors = [{instancePath:instancePath+"/channel",schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema71.enum},message:"must be equal to one of the allowed values"}];
+validate57.errors = [{instancePath:instancePath+"/channel",schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema102.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 }
 }
 }
 else {
-validate45.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate57.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate45.errors = vErrors;
+validate57.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantSettingsUpdate_body = validate46;
-const schema85 = {"description":"Request body for changing the tenant's settings.","type":"object","properties":{"settings":{"description":"New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.","type":"object","additionalProperties":true}},"required":["settings"],"$id":"spec://export/TenantSettingsUpdate_body"};
+export const TenantSettingsUpdate_body = validate58;
+const schema116 = {"description":"Request body for changing the tenant's settings.","type":"object","properties":{"settings":{"description":"New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.","type":"object","additionalProperties":true}},"required":["settings"],"$id":"spec://export/TenantSettingsUpdate_body"};
 
-function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate58(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantSettingsUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -3196,7 +4343,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.settings === undefined) && (missing0 = "settings")){
-validate46.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate58.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -3207,7 +4354,7 @@ if(errors === _errs1){
 if(data0 && typeof data0 == "object" && !Array.isArray(data0)){
 }
 else {
-validate46.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate58.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -3215,26 +4362,26 @@ return false;
 }
 }
 else {
-validate46.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate58.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate46.errors = vErrors;
+validate58.errors = vErrors;
 return errors === 0;
 }
 
-export const ProjectsCreate_body = validate47;
-const schema86 = {"description":"Request body for creating a project.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"Description of the project.","type":"string","maxLength":2000,"default":""},"metadata":{"description":"Custom data of the client. The gateway only stores it. Empty by default.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"agentType":{"description":"Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"repository":{"description":"Repository of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/RepositoryReference"},"settings":{"description":"Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768}},"required":["name"],"$id":"spec://export/ProjectsCreate_body"};
-const schema87 = {"description":"Display name of a project.","type":"string","minLength":1,"maxLength":200};
+export const ProjectsCreate_body = validate59;
+const schema117 = {"description":"Request body for creating a project.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"Description of the project.","type":"string","maxLength":2000,"default":""},"metadata":{"description":"Custom data of the client. The gateway only stores it. Empty by default.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"agentType":{"description":"Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"repository":{"description":"Repository of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/RepositoryReference"},"settings":{"description":"Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768}},"required":["name"],"$id":"spec://export/ProjectsCreate_body"};
+const schema118 = {"description":"Display name of a project.","type":"string","minLength":1,"maxLength":200};
 
-function validate48(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate60(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.owner === undefined) && (missing0 = "owner")) || ((data.name === undefined) && (missing0 = "name"))){
-validate48.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate60.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -3245,24 +4392,24 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern2.test(data0)){
-validate48.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+validate60.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func2(data0) > 100){
-validate48.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate60.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate48.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate60.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate48.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate60.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3279,24 +4426,24 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern3.test(data1)){
-validate48.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
+validate60.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 100 && func2(data1) > 100){
-validate48.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate60.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate48.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate60.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate48.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate60.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3313,24 +4460,24 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern4.test(data2)){
-validate48.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+validate60.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 250 && func2(data2) > 250){
-validate48.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+validate60.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate48.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate60.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate48.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate60.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3344,16 +4491,16 @@ var valid0 = true;
 }
 }
 else {
-validate48.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate60.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate48.errors = vErrors;
+validate60.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate50(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate62(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -3364,18 +4511,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 256 && func2(data0) > 256){
-validate50.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate62.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate50.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate62.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate50.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate62.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3447,7 +4594,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate50.errors = vErrors;
+validate62.errors = vErrors;
 return false;
 }
 else {
@@ -3468,7 +4615,7 @@ break;
 }
 }
 else {
-validate50.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate62.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -3480,16 +4627,16 @@ var valid0 = true;
 }
 }
 else {
-validate50.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate62.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate50.errors = vErrors;
+validate62.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate47(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ProjectsCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -3500,7 +4647,7 @@ data.description = "";
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate47.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate59.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -3511,18 +4658,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate47.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate59.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate47.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate59.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate47.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate59.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3537,12 +4684,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 2000 && func2(data1) > 2000){
-validate47.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate59.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate47.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate59.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3551,15 +4698,15 @@ if(valid0){
 if(data.metadata !== undefined){
 let data2 = data.metadata;
 const _errs6 = errors;
-if(func10(data2) > 16384){
-validate47.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+if(func12(data2) > 16384){
+validate59.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
 if(errors === _errs6){
 if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
 }
 else {
-validate47.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate59.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -3576,24 +4723,24 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
-validate47.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate59.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 64 && func2(data3) > 64){
-validate47.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate59.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate47.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate59.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate47.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate59.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3605,8 +4752,8 @@ var valid0 = true;
 if(valid0){
 if(data.repository !== undefined){
 const _errs12 = errors;
-if(!(validate48(data.repository, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
-vErrors = vErrors === null ? validate48.errors : vErrors.concat(validate48.errors);
+if(!(validate60(data.repository, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
+vErrors = vErrors === null ? validate60.errors : vErrors.concat(validate60.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs12 === errors;
@@ -3618,13 +4765,13 @@ if(valid0){
 if(data.settings !== undefined){
 let data5 = data.settings;
 const _errs13 = errors;
-if(!(validate50(data5, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
-vErrors = vErrors === null ? validate50.errors : vErrors.concat(validate50.errors);
+if(!(validate62(data5, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate62.errors : vErrors.concat(validate62.errors);
 errors = vErrors.length;
 }
 else {
-if(func10(data5) > 32768){
-validate47.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
+if(func12(data5) > 32768){
+validate59.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
 }
@@ -3641,25 +4788,25 @@ var valid0 = true;
 }
 }
 else {
-validate47.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate59.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate47.errors = vErrors;
+validate59.errors = vErrors;
 return errors === 0;
 }
 
-export const ProjectsUpdate_body = validate52;
-const schema95 = {"description":"Request body for changing a project. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"New description of the project.","type":"string","maxLength":2000},"metadata":{"description":"Custom data of the client. Replaces the previous data as a whole.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"agentType":{"description":"New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentType"},{"type":"null"}]},"repository":{"description":"New repository of new sessions; null for none.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"settings":{"description":"New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole.","anyOf":[{"$ref":"spec://protocol/#/$defs/SettingValues"},{"type":"null"}],"x-max-json-bytes":32768}},"required":[],"$id":"spec://export/ProjectsUpdate_body"};
+export const ProjectsUpdate_body = validate64;
+const schema126 = {"description":"Request body for changing a project. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"New description of the project.","type":"string","maxLength":2000},"metadata":{"description":"Custom data of the client. Replaces the previous data as a whole.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"agentType":{"description":"New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentType"},{"type":"null"}]},"repository":{"description":"New repository of new sessions; null for none.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"settings":{"description":"New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole.","anyOf":[{"$ref":"spec://protocol/#/$defs/SettingValues"},{"type":"null"}],"x-max-json-bytes":32768}},"required":[],"$id":"spec://export/ProjectsUpdate_body"};
 
-function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate65(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.owner === undefined) && (missing0 = "owner")) || ((data.name === undefined) && (missing0 = "name"))){
-validate53.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate65.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -3670,24 +4817,24 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern2.test(data0)){
-validate53.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+validate65.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func2(data0) > 100){
-validate53.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate65.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate53.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate65.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate53.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate65.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3704,24 +4851,24 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern3.test(data1)){
-validate53.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
+validate65.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 100 && func2(data1) > 100){
-validate53.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate65.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate53.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate65.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate53.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate65.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3738,24 +4885,24 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern4.test(data2)){
-validate53.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+validate65.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 250 && func2(data2) > 250){
-validate53.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+validate65.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate53.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate65.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate53.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate65.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3769,16 +4916,16 @@ var valid0 = true;
 }
 }
 else {
-validate53.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate65.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate53.errors = vErrors;
+validate65.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate67(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -3789,18 +4936,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 256 && func2(data0) > 256){
-validate55.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate67.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate55.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate67.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate55.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate67.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3872,7 +5019,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate55.errors = vErrors;
+validate67.errors = vErrors;
 return false;
 }
 else {
@@ -3893,7 +5040,7 @@ break;
 }
 }
 else {
-validate55.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate67.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -3905,16 +5052,16 @@ var valid0 = true;
 }
 }
 else {
-validate55.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate67.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate55.errors = vErrors;
+validate67.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate64(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ProjectsUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -3927,18 +5074,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate52.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate64.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate52.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate64.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate52.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate64.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3954,12 +5101,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 2000 && func2(data1) > 2000){
-validate52.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate64.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate52.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate64.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3972,15 +5119,15 @@ if(valid0){
 if(data.metadata !== undefined){
 let data2 = data.metadata;
 const _errs6 = errors;
-if(func10(data2) > 16384){
-validate52.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+if(func12(data2) > 16384){
+validate64.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
 if(errors === _errs6){
 if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
 }
 else {
-validate52.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate64.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -4071,7 +5218,7 @@ else {
 vErrors.push(err5);
 }
 errors++;
-validate52.errors = vErrors;
+validate64.errors = vErrors;
 return false;
 }
 else {
@@ -4097,8 +5244,8 @@ const _errs16 = errors;
 const _errs17 = errors;
 let valid4 = false;
 const _errs18 = errors;
-if(!(validate53(data4, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
-vErrors = vErrors === null ? validate53.errors : vErrors.concat(validate53.errors);
+if(!(validate65(data4, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
+vErrors = vErrors === null ? validate65.errors : vErrors.concat(validate65.errors);
 errors = vErrors.length;
 }
 var _valid1 = _errs18 === errors;
@@ -4127,7 +5274,7 @@ else {
 vErrors.push(err7);
 }
 errors++;
-validate52.errors = vErrors;
+validate64.errors = vErrors;
 return false;
 }
 else {
@@ -4153,8 +5300,8 @@ const _errs21 = errors;
 const _errs22 = errors;
 let valid5 = false;
 const _errs23 = errors;
-if(!(validate55(data5, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
-vErrors = vErrors === null ? validate55.errors : vErrors.concat(validate55.errors);
+if(!(validate67(data5, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate67.errors : vErrors.concat(validate67.errors);
 errors = vErrors.length;
 }
 var _valid2 = _errs23 === errors;
@@ -4183,7 +5330,7 @@ else {
 vErrors.push(err9);
 }
 errors++;
-validate52.errors = vErrors;
+validate64.errors = vErrors;
 return false;
 }
 else {
@@ -4196,8 +5343,8 @@ else {
 vErrors = null;
 }
 }
-if(func10(data5) > 32768){
-validate52.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
+if(func12(data5) > 32768){
+validate64.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
 }
@@ -4213,33 +5360,33 @@ var valid0 = true;
 }
 }
 else {
-validate52.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate64.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate52.errors = vErrors;
+validate64.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsCreate_body = validate57;
-const schema104 = {"description":"Request body for creating a room.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":["id","name"],"$id":"spec://export/RoomsCreate_body"};
-const schema105 = {"description":"ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9._-]*$"};
-const schema106 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
-const schema107 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
-const schema108 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
-const schema109 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
-const schema114 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
-const pattern23 = new RegExp("^[a-z0-9._-]*$", "");
-const schema110 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
-const schema111 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
+export const RoomsCreate_body = validate69;
+const schema135 = {"description":"Request body for creating a room.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":["id","name"],"$id":"spec://export/RoomsCreate_body"};
+const schema136 = {"description":"ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9._-]*$"};
+const schema137 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
+const schema138 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
+const schema139 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
+const schema140 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
+const schema145 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
+const pattern35 = new RegExp("^[a-z0-9._-]*$", "");
+const schema141 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
+const schema142 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
 
-function validate58(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate70(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 1000){
-validate58.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+validate70.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
 return false;
 }
 else {
@@ -4252,18 +5399,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func2(data0) > 255){
-validate58.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate70.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate58.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate70.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate58.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate70.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4275,25 +5422,25 @@ break;
 }
 }
 else {
-validate58.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate70.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate58.errors = vErrors;
+validate70.errors = vErrors;
 return errors === 0;
 }
 
-const schema112 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema113 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
-const pattern24 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
+const schema143 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema144 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const pattern36 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
 
-function validate60(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate72(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 100){
-validate60.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+validate72.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
@@ -4305,25 +5452,25 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern24.test(data0)){
-validate60.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
+if(!pattern36.test(data0)){
+validate72.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func2(data0) > 64){
-validate60.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate72.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate60.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate72.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate60.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate72.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4335,26 +5482,26 @@ break;
 }
 }
 else {
-validate60.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate72.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate60.errors = vErrors;
+validate72.errors = vErrors;
 return errors === 0;
 }
 
-const schema115 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
-const schema116 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
-const schema119 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
+const schema146 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
+const schema147 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
+const schema150 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
 
-function validate63(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate75(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate63.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate75.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -4364,25 +5511,25 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern24.test(data0)){
-validate63.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
+if(!pattern36.test(data0)){
+validate75.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func2(data0) > 64){
-validate63.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate75.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate63.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate75.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate63.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate75.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4399,12 +5546,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 2000 && func2(data1) > 2000){
-validate63.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate75.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate63.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate75.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4417,15 +5564,15 @@ if(valid0){
 if(data.schema !== undefined){
 let data2 = data.schema;
 const _errs7 = errors;
-if(func10(data2) > 16384){
-validate63.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+if(func12(data2) > 16384){
+validate75.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
 if(errors === _errs7){
 if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
 }
 else {
-validate63.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate75.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -4443,14 +5590,14 @@ if(errors === _errs11){
 if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
 let missing1;
 if(((data3.enabled === undefined) && (missing1 = "enabled")) || ((data3.limit === undefined) && (missing1 = "limit"))){
-validate63.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+validate75.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
 return false;
 }
 else {
 if(data3.enabled !== undefined){
 const _errs13 = errors;
 if(typeof data3.enabled !== "boolean"){
-validate63.errors = [{instancePath:instancePath+"/history/enabled",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/enabled/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate75.errors = [{instancePath:instancePath+"/history/enabled",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/enabled/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid4 = _errs13 === errors;
@@ -4463,18 +5610,18 @@ if(data3.limit !== undefined){
 let data5 = data3.limit;
 const _errs15 = errors;
 if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-validate63.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate75.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs15){
 if((typeof data5 == "number") && (isFinite(data5))){
 if(data5 > 100000 || isNaN(data5)){
-validate63.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000},message:"must be <= 100000"}];
+validate75.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000},message:"must be <= 100000"}];
 return false;
 }
 else {
 if(data5 < 1 || isNaN(data5)){
-validate63.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate75.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -4489,7 +5636,7 @@ var valid4 = true;
 }
 }
 else {
-validate63.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate75.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -4504,22 +5651,22 @@ var valid0 = true;
 }
 }
 else {
-validate63.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate75.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate63.errors = vErrors;
+validate75.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate62(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate74(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 50){
-validate62.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+validate74.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
@@ -4527,8 +5674,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate63(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate63.errors : vErrors.concat(validate63.errors);
+if(!(validate75(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate75.errors : vErrors.concat(validate75.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -4539,27 +5686,27 @@ break;
 }
 }
 else {
-validate62.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate74.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate62.errors = vErrors;
+validate74.errors = vErrors;
 return errors === 0;
 }
 
-const schema120 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
-const schema121 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
-const schema124 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
-const pattern28 = new RegExp("^[A-Za-z0-9._:/-]*$", "");
+const schema151 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema152 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
+const schema155 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const pattern40 = new RegExp("^[A-Za-z0-9._:/-]*$", "");
 
-function validate67(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate79(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.agentType === undefined) && (missing0 = "agentType")) || ((data.events === undefined) && (missing0 = "events"))) || ((data.answerEvent === undefined) && (missing0 = "answerEvent"))){
-validate67.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate79.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -4570,24 +5717,24 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
-validate67.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate79.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func2(data0) > 64){
-validate67.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate79.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate67.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate79.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate67.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate79.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4603,12 +5750,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 20){
-validate67.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate79.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate67.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate79.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -4620,25 +5767,25 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern24.test(data2)){
-validate67.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
+if(!pattern36.test(data2)){
+validate79.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 64 && func2(data2) > 64){
-validate67.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate79.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate67.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate79.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate67.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate79.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4651,7 +5798,7 @@ break;
 }
 }
 else {
-validate67.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate79.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -4667,25 +5814,25 @@ const _errs9 = errors;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
-if(!pattern28.test(data3)){
-validate67.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
+if(!pattern40.test(data3)){
+validate79.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 64 && func2(data3) > 64){
-validate67.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate79.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate67.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate79.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate67.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate79.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4701,12 +5848,12 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
 if(data4.length > 10000 && func2(data4) > 10000){
-validate67.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
+validate79.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
 return false;
 }
 }
 else {
-validate67.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate79.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4721,428 +5868,11 @@ var valid0 = true;
 }
 }
 else {
-validate67.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate79.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate67.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate66(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(Array.isArray(data)){
-if(data.length > 5){
-validate66.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 5},message:"must NOT have more than 5 items"}];
-return false;
-}
-else {
-var valid0 = true;
-const len0 = data.length;
-for(let i0=0; i0<len0; i0++){
-const _errs1 = errors;
-if(!(validate67(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate67.errors : vErrors.concat(validate67.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs1 === errors;
-if(!valid0){
-break;
-}
-}
-}
-}
-else {
-validate66.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-validate66.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RoomsCreate_body" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if(((data.id === undefined) && (missing0 = "id")) || ((data.name === undefined) && (missing0 = "name"))){
-validate57.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.id !== undefined){
-let data0 = data.id;
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern23.test(data0)){
-validate57.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func2(data0) > 64){
-validate57.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate57.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate57.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.name !== undefined){
-let data1 = data.name;
-const _errs4 = errors;
-const _errs5 = errors;
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(data1.length > 200 && func2(data1) > 200){
-validate57.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate57.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate57.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.description !== undefined){
-let data2 = data.description;
-const _errs7 = errors;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data2 === "string"){
-if(data2.length > 2000 && func2(data2) > 2000){
-validate57.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
-return false;
-}
-}
-else {
-validate57.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs7 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.maxSize !== undefined){
-let data3 = data.maxSize;
-const _errs10 = errors;
-const _errs11 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate57.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs11){
-if((typeof data3 == "number") && (isFinite(data3))){
-if(data3 > 1000000 || isNaN(data3)){
-validate57.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000000},message:"must be <= 1000000"}];
-return false;
-}
-else {
-if(data3 < 1 || isNaN(data3)){
-validate57.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.visibility !== undefined){
-let data4 = data.visibility;
-const _errs13 = errors;
-if(typeof data4 !== "string"){
-validate57.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!((data4 === "public") || (data4 === "private"))){
-validate57.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema109.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid0 = _errs13 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.members !== undefined){
-const _errs16 = errors;
-if(!(validate58(data.members, {instancePath:instancePath+"/members",parentData:data,parentDataProperty:"members",rootData}))){
-vErrors = vErrors === null ? validate58.errors : vErrors.concat(validate58.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs16 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.defaultSubscriptions !== undefined){
-const _errs17 = errors;
-if(!(validate60(data.defaultSubscriptions, {instancePath:instancePath+"/defaultSubscriptions",parentData:data,parentDataProperty:"defaultSubscriptions",rootData}))){
-vErrors = vErrors === null ? validate60.errors : vErrors.concat(validate60.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs17 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.syncHistoryOnJoin !== undefined){
-let data7 = data.syncHistoryOnJoin;
-const _errs18 = errors;
-const _errs19 = errors;
-if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
-validate57.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs19){
-if((typeof data7 == "number") && (isFinite(data7))){
-if(data7 > 1000 || isNaN(data7)){
-validate57.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
-return false;
-}
-else {
-if(data7 < 0 || isNaN(data7)){
-validate57.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs18 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.events !== undefined){
-const _errs21 = errors;
-if(!(validate62(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
-vErrors = vErrors === null ? validate62.errors : vErrors.concat(validate62.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs21 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.agents !== undefined){
-const _errs22 = errors;
-if(!(validate66(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
-vErrors = vErrors === null ? validate66.errors : vErrors.concat(validate66.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs22 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-validate57.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate57.errors = vErrors;
-return errors === 0;
-}
-
-export const RoomsUpdate_body = validate70;
-const schema125 = {"description":"Request body for changing a room. Omitted fields stay unchanged; lists are replaced as a whole.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"description":"New description; null to remove it.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomDescription"},{"type":"null"}]},"maxSize":{"description":"New maximum number of people; null for no limit. People who are in the room stay.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomCapacity"},{"type":"null"}]},"visibility":{"description":"New audience. People who may not see the room any longer receive `room_deleted`.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive who join from now on, unless they choose others.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts from now on.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part from now on.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":[],"$id":"spec://export/RoomsUpdate_body"};
-
-function validate71(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(Array.isArray(data)){
-if(data.length > 1000){
-validate71.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
-return false;
-}
-else {
-var valid0 = true;
-const len0 = data.length;
-for(let i0=0; i0<len0; i0++){
-let data0 = data[i0];
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(data0.length > 255 && func2(data0) > 255){
-validate71.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate71.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate71.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-if(!valid0){
-break;
-}
-}
-}
-}
-else {
-validate71.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-validate71.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate73(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(Array.isArray(data)){
-if(data.length > 100){
-validate73.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
-return false;
-}
-else {
-var valid0 = true;
-const len0 = data.length;
-for(let i0=0; i0<len0; i0++){
-let data0 = data[i0];
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern24.test(data0)){
-validate73.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func2(data0) > 64){
-validate73.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate73.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate73.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-if(!valid0){
-break;
-}
-}
-}
-}
-else {
-validate73.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-validate73.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate75(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(Array.isArray(data)){
-if(data.length > 50){
-validate75.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
-return false;
-}
-else {
-var valid0 = true;
-const len0 = data.length;
-for(let i0=0; i0<len0; i0++){
-const _errs1 = errors;
-if(!(validate63(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate63.errors : vErrors.concat(validate63.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs1 === errors;
-if(!valid0){
-break;
-}
-}
-}
-}
-else {
-validate75.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-validate75.errors = vErrors;
+validate79.errors = vErrors;
 return errors === 0;
 }
 
@@ -5161,8 +5891,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate67(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate67.errors : vErrors.concat(validate67.errors);
+if(!(validate79(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -5182,7 +5912,424 @@ return errors === 0;
 }
 
 
-function validate70(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate69(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/RoomsCreate_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.id === undefined) && (missing0 = "id")) || ((data.name === undefined) && (missing0 = "name"))){
+validate69.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.id !== undefined){
+let data0 = data.id;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern35.test(data0)){
+validate69.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func2(data0) > 64){
+validate69.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate69.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate69.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.name !== undefined){
+let data1 = data.name;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(data1.length > 200 && func2(data1) > 200){
+validate69.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate69.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate69.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.description !== undefined){
+let data2 = data.description;
+const _errs7 = errors;
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data2 === "string"){
+if(data2.length > 2000 && func2(data2) > 2000){
+validate69.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+return false;
+}
+}
+else {
+validate69.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.maxSize !== undefined){
+let data3 = data.maxSize;
+const _errs10 = errors;
+const _errs11 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate69.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs11){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 > 1000000 || isNaN(data3)){
+validate69.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000000},message:"must be <= 1000000"}];
+return false;
+}
+else {
+if(data3 < 1 || isNaN(data3)){
+validate69.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.visibility !== undefined){
+let data4 = data.visibility;
+const _errs13 = errors;
+if(typeof data4 !== "string"){
+validate69.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data4 === "public") || (data4 === "private"))){
+validate69.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema140.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.members !== undefined){
+const _errs16 = errors;
+if(!(validate70(data.members, {instancePath:instancePath+"/members",parentData:data,parentDataProperty:"members",rootData}))){
+vErrors = vErrors === null ? validate70.errors : vErrors.concat(validate70.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.defaultSubscriptions !== undefined){
+const _errs17 = errors;
+if(!(validate72(data.defaultSubscriptions, {instancePath:instancePath+"/defaultSubscriptions",parentData:data,parentDataProperty:"defaultSubscriptions",rootData}))){
+vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs17 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.syncHistoryOnJoin !== undefined){
+let data7 = data.syncHistoryOnJoin;
+const _errs18 = errors;
+const _errs19 = errors;
+if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
+validate69.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs19){
+if((typeof data7 == "number") && (isFinite(data7))){
+if(data7 > 1000 || isNaN(data7)){
+validate69.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
+return false;
+}
+else {
+if(data7 < 0 || isNaN(data7)){
+validate69.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.events !== undefined){
+const _errs21 = errors;
+if(!(validate74(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
+vErrors = vErrors === null ? validate74.errors : vErrors.concat(validate74.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs21 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.agents !== undefined){
+const _errs22 = errors;
+if(!(validate78(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
+vErrors = vErrors === null ? validate78.errors : vErrors.concat(validate78.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate69.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate69.errors = vErrors;
+return errors === 0;
+}
+
+export const RoomsUpdate_body = validate82;
+const schema156 = {"description":"Request body for changing a room. Omitted fields stay unchanged; lists are replaced as a whole.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"description":"New description; null to remove it.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomDescription"},{"type":"null"}]},"maxSize":{"description":"New maximum number of people; null for no limit. People who are in the room stay.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomCapacity"},{"type":"null"}]},"visibility":{"description":"New audience. People who may not see the room any longer receive `room_deleted`.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive who join from now on, unless they choose others.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts from now on.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part from now on.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":[],"$id":"spec://export/RoomsUpdate_body"};
+
+function validate83(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 1000){
+validate83.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 255 && func2(data0) > 255){
+validate83.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate83.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate83.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate83.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate83.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate85(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 100){
+validate85.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern36.test(data0)){
+validate85.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func2(data0) > 64){
+validate85.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate85.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate85.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate85.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate85.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate87(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 50){
+validate87.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+const _errs1 = errors;
+if(!(validate75(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate75.errors : vErrors.concat(validate75.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate87.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate87.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate90(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 5){
+validate90.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 5},message:"must NOT have more than 5 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+const _errs1 = errors;
+if(!(validate79(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate90.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate90.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate82(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -5195,18 +6342,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate70.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate82.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate70.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate82.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate70.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate82.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5273,7 +6420,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate70.errors = vErrors;
+validate82.errors = vErrors;
 return false;
 }
 else {
@@ -5362,7 +6509,7 @@ else {
 vErrors.push(err8);
 }
 errors++;
-validate70.errors = vErrors;
+validate82.errors = vErrors;
 return false;
 }
 else {
@@ -5386,11 +6533,11 @@ if(data.visibility !== undefined){
 let data3 = data.visibility;
 const _errs18 = errors;
 if(typeof data3 !== "string"){
-validate70.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate82.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((data3 === "public") || (data3 === "private"))){
-validate70.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema109.enum},message:"must be equal to one of the allowed values"}];
+validate82.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema140.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs18 === errors;
@@ -5401,8 +6548,8 @@ var valid0 = true;
 if(valid0){
 if(data.members !== undefined){
 const _errs21 = errors;
-if(!(validate71(data.members, {instancePath:instancePath+"/members",parentData:data,parentDataProperty:"members",rootData}))){
-vErrors = vErrors === null ? validate71.errors : vErrors.concat(validate71.errors);
+if(!(validate83(data.members, {instancePath:instancePath+"/members",parentData:data,parentDataProperty:"members",rootData}))){
+vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs21 === errors;
@@ -5413,8 +6560,8 @@ var valid0 = true;
 if(valid0){
 if(data.defaultSubscriptions !== undefined){
 const _errs22 = errors;
-if(!(validate73(data.defaultSubscriptions, {instancePath:instancePath+"/defaultSubscriptions",parentData:data,parentDataProperty:"defaultSubscriptions",rootData}))){
-vErrors = vErrors === null ? validate73.errors : vErrors.concat(validate73.errors);
+if(!(validate85(data.defaultSubscriptions, {instancePath:instancePath+"/defaultSubscriptions",parentData:data,parentDataProperty:"defaultSubscriptions",rootData}))){
+vErrors = vErrors === null ? validate85.errors : vErrors.concat(validate85.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs22 === errors;
@@ -5428,18 +6575,18 @@ let data6 = data.syncHistoryOnJoin;
 const _errs23 = errors;
 const _errs24 = errors;
 if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-validate70.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate82.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs24){
 if((typeof data6 == "number") && (isFinite(data6))){
 if(data6 > 1000 || isNaN(data6)){
-validate70.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
+validate82.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
 return false;
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-validate70.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate82.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -5453,8 +6600,8 @@ var valid0 = true;
 if(valid0){
 if(data.events !== undefined){
 const _errs26 = errors;
-if(!(validate75(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
-vErrors = vErrors === null ? validate75.errors : vErrors.concat(validate75.errors);
+if(!(validate87(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
+vErrors = vErrors === null ? validate87.errors : vErrors.concat(validate87.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs26 === errors;
@@ -5465,8 +6612,8 @@ var valid0 = true;
 if(valid0){
 if(data.agents !== undefined){
 const _errs27 = errors;
-if(!(validate78(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
-vErrors = vErrors === null ? validate78.errors : vErrors.concat(validate78.errors);
+if(!(validate90(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
+vErrors = vErrors === null ? validate90.errors : vErrors.concat(validate90.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs27 === errors;
@@ -5484,20 +6631,20 @@ var valid0 = true;
 }
 }
 else {
-validate70.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate82.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate70.errors = vErrors;
+validate82.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsTrigger_body = validate81;
-const schema137 = {"description":"An event that a client sends to a room.","type":"object","properties":{"event":{"description":"Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"data":{"description":"Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.","x-max-json-bytes":65536},"meta":{"description":"Additional data, which no schema checks.","type":"object","additionalProperties":true,"x-max-json-bytes":4096},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["event"],"$id":"spec://export/RoomsTrigger_body"};
-const schema139 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
-const pattern31 = new RegExp("^[ -~]*$", "");
+export const RoomsTrigger_body = validate93;
+const schema168 = {"description":"An event that a client sends to a room.","type":"object","properties":{"event":{"description":"Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"data":{"description":"Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.","x-max-json-bytes":65536},"meta":{"description":"Additional data, which no schema checks.","type":"object","additionalProperties":true,"x-max-json-bytes":4096},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["event"],"$id":"spec://export/RoomsTrigger_body"};
+const schema170 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
+const pattern43 = new RegExp("^[ -~]*$", "");
 
-function validate81(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate93(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsTrigger_body" */;
 let vErrors = null;
 let errors = 0;
@@ -5505,7 +6652,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.event === undefined) && (missing0 = "event")){
-validate81.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate93.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5515,25 +6662,25 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern28.test(data0)){
-validate81.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
+if(!pattern40.test(data0)){
+validate93.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func2(data0) > 64){
-validate81.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate93.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate81.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate93.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate81.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate93.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5545,8 +6692,8 @@ var valid0 = true;
 if(valid0){
 if(data.data !== undefined){
 const _errs4 = errors;
-if(func10(data.data) > 65536){
-validate81.errors = [{instancePath:instancePath+"/data",schemaPath:"#/properties/data/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 65536 bytes as JSON"}];
+if(func12(data.data) > 65536){
+validate93.errors = [{instancePath:instancePath+"/data",schemaPath:"#/properties/data/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 65536 bytes as JSON"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -5558,15 +6705,15 @@ if(valid0){
 if(data.meta !== undefined){
 let data2 = data.meta;
 const _errs5 = errors;
-if(func10(data2) > 4096){
-validate81.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 4096 bytes as JSON"}];
+if(func12(data2) > 4096){
+validate93.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 4096 bytes as JSON"}];
 return false;
 }
 if(errors === _errs5){
 if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
 }
 else {
-validate81.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate93.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -5582,25 +6729,25 @@ const _errs8 = errors;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(!pattern31.test(data3)){
-validate81.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/pattern",keyword:"pattern",params:{pattern: "^[ -~]*$"},message:"must match pattern \""+"^[ -~]*$"+"\""}];
+if(!pattern43.test(data3)){
+validate93.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/pattern",keyword:"pattern",params:{pattern: "^[ -~]*$"},message:"must match pattern \""+"^[ -~]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 64 && func2(data3) > 64){
-validate81.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate93.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate81.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate93.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate81.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate93.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5615,24 +6762,24 @@ var valid0 = true;
 }
 }
 else {
-validate81.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate93.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate81.errors = vErrors;
+validate93.errors = vErrors;
 return errors === 0;
 }
 
-export const ApiKeysCreate_body = validate82;
-const schema140 = {"description":"Request body for creating an API key.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ApiKeyName"},"permissions":{"description":"Permissions of the key. The caller must have all of them. Whatever its permissions are, a key cannot manage API keys and roles.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"minItems":1,"maxItems":100},"allowedAddresses":{"description":"Addresses from which the key can be used. Everywhere by default.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AddressRange"},"minItems":1,"maxItems":50},"expiresAt":{"description":"Time at which the key expires. By default it does not expire.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["name","permissions"],"$id":"spec://export/ApiKeysCreate_body"};
-const schema141 = {"description":"Name of an API key, which describes its purpose.","type":"string","minLength":1,"maxLength":200};
-const schema142 = {"description":"Permissions that roles grant to the members of a tenant.","type":"string","enum":["session:create","session:read","session:write","session:delete","session:archive","session:steer","member:read","member:write","member:delete","billing:read","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
-const schema143 = {"description":"IP address, or a range in CIDR notation, for example `203.0.113.7`, `10.0.0.0/8` or `2001:db8::/32`.","type":"string","minLength":2,"maxLength":64,"pattern":"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"};
-const schema144 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
-const pattern32 = new RegExp("^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$", "");
-const pattern33 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$", "");
+export const ApiKeysCreate_body = validate94;
+const schema171 = {"description":"Request body for creating an API key.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ApiKeyName"},"permissions":{"description":"Permissions of the key. The caller must have all of them. Whatever its permissions are, a key cannot manage API keys and roles.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"minItems":1,"maxItems":100},"allowedAddresses":{"description":"Addresses from which the key can be used. Everywhere by default.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AddressRange"},"minItems":1,"maxItems":50},"expiresAt":{"description":"Time at which the key expires. By default it does not expire.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["name","permissions"],"$id":"spec://export/ApiKeysCreate_body"};
+const schema172 = {"description":"Name of an API key, which describes its purpose.","type":"string","minLength":1,"maxLength":200};
+const schema173 = {"description":"Permissions that roles grant to the members of a tenant.","type":"string","enum":["session:create","session:read","session:write","session:delete","session:archive","session:steer","member:read","member:write","member:delete","billing:read","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
+const schema174 = {"description":"IP address, or a range in CIDR notation, for example `203.0.113.7`, `10.0.0.0/8` or `2001:db8::/32`.","type":"string","minLength":2,"maxLength":64,"pattern":"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"};
+const schema175 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
+const pattern44 = new RegExp("^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$", "");
+const pattern45 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$", "");
 
-function validate82(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate94(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -5640,7 +6787,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.permissions === undefined) && (missing0 = "permissions"))){
-validate82.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate94.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5651,18 +6798,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate82.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate94.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate82.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate94.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate82.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate94.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5678,12 +6825,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 100){
-validate82.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+validate94.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate82.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate94.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -5693,11 +6840,11 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 const _errs6 = errors;
 if(typeof data2 !== "string"){
-validate82.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate94.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
-validate82.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema142.enum},message:"must be equal to one of the allowed values"}];
+validate94.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema173.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs6 === errors;
@@ -5709,7 +6856,7 @@ break;
 }
 }
 else {
-validate82.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate94.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -5725,12 +6872,12 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(Array.isArray(data3)){
 if(data3.length > 50){
-validate82.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+validate94.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate82.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate94.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -5742,25 +6889,25 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(!pattern32.test(data4)){
-validate82.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/pattern",keyword:"pattern",params:{pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"},message:"must match pattern \""+"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"+"\""}];
+if(!pattern44.test(data4)){
+validate94.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/pattern",keyword:"pattern",params:{pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"},message:"must match pattern \""+"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"+"\""}];
 return false;
 }
 else {
 if(data4.length > 64 && func2(data4) > 64){
-validate82.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate94.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data4.length < 4 && func2(data4) < 2){
-validate82.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 2 characters"}];
+validate94.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 2 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate82.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate94.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5773,7 +6920,7 @@ break;
 }
 }
 else {
-validate82.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate94.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -5789,13 +6936,13 @@ const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data5 === "string"){
-if(!pattern33.test(data5)){
-validate82.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
+if(!pattern45.test(data5)){
+validate94.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
 }
 }
 else {
-validate82.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate94.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5810,18 +6957,18 @@ var valid0 = true;
 }
 }
 else {
-validate82.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate94.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate82.errors = vErrors;
+validate94.errors = vErrors;
 return errors === 0;
 }
 
-export const ApiKeysUpdate_body = validate83;
-const schema145 = {"description":"Request body for changing an API key. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ApiKeyName"},"permissions":{"description":"Permissions of the key, as for a new key.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"minItems":1,"maxItems":100},"allowedAddresses":{"description":"Addresses from which the key can be used. An empty list allows all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AddressRange"},"maxItems":50},"expiresAt":{"description":"Time at which the key expires; null if it does not expire.","anyOf":[{"$ref":"spec://protocol/#/$defs/Instant"},{"type":"null"}]}},"required":[],"$id":"spec://export/ApiKeysUpdate_body"};
+export const ApiKeysUpdate_body = validate95;
+const schema176 = {"description":"Request body for changing an API key. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ApiKeyName"},"permissions":{"description":"Permissions of the key, as for a new key.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"minItems":1,"maxItems":100},"allowedAddresses":{"description":"Addresses from which the key can be used. An empty list allows all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AddressRange"},"maxItems":50},"expiresAt":{"description":"Time at which the key expires; null if it does not expire.","anyOf":[{"$ref":"spec://protocol/#/$defs/Instant"},{"type":"null"}]}},"required":[],"$id":"spec://export/ApiKeysUpdate_body"};
 
-function validate83(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate95(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -5834,18 +6981,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate83.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate95.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate83.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate95.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate83.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate95.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5861,12 +7008,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 100){
-validate83.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+validate95.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate83.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate95.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -5876,11 +7023,11 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 const _errs6 = errors;
 if(typeof data2 !== "string"){
-validate83.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate95.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
-validate83.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema142.enum},message:"must be equal to one of the allowed values"}];
+validate95.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema173.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs6 === errors;
@@ -5892,7 +7039,7 @@ break;
 }
 }
 else {
-validate83.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate95.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -5908,7 +7055,7 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(Array.isArray(data3)){
 if(data3.length > 50){
-validate83.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+validate95.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
@@ -5920,25 +7067,25 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(!pattern32.test(data4)){
-validate83.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/pattern",keyword:"pattern",params:{pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"},message:"must match pattern \""+"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"+"\""}];
+if(!pattern44.test(data4)){
+validate95.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/pattern",keyword:"pattern",params:{pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"},message:"must match pattern \""+"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"+"\""}];
 return false;
 }
 else {
 if(data4.length > 64 && func2(data4) > 64){
-validate83.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate95.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data4.length < 4 && func2(data4) < 2){
-validate83.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 2 characters"}];
+validate95.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 2 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate83.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate95.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5950,7 +7097,7 @@ break;
 }
 }
 else {
-validate83.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate95.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -5969,7 +7116,7 @@ const _errs16 = errors;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data5 === "string"){
-if(!pattern33.test(data5)){
+if(!pattern45.test(data5)){
 const err0 = {instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""};
 if(vErrors === null){
 vErrors = [err0];
@@ -6017,7 +7164,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate83.errors = vErrors;
+validate95.errors = vErrors;
 return false;
 }
 else {
@@ -6041,18 +7188,18 @@ var valid0 = true;
 }
 }
 else {
-validate83.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate95.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate83.errors = vErrors;
+validate95.errors = vErrors;
 return errors === 0;
 }
 
-export const ApiKeysRotate_body = validate84;
-const schema150 = {"description":"Request body for rotating an API key.","type":"object","properties":{"overlapMinutes":{"description":"Time for which the previous secret stays valid, in minutes.","type":"integer","minimum":0,"maximum":10080,"default":0}},"required":[],"$id":"spec://export/ApiKeysRotate_body"};
+export const ApiKeysRotate_body = validate96;
+const schema181 = {"description":"Request body for rotating an API key.","type":"object","properties":{"overlapMinutes":{"description":"Time for which the previous secret stays valid, in minutes.","type":"integer","minimum":0,"maximum":10080,"default":0}},"required":[],"$id":"spec://export/ApiKeysRotate_body"};
 
-function validate84(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate96(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysRotate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6064,18 +7211,18 @@ data.overlapMinutes = 0;
 let data0 = data.overlapMinutes;
 const _errs1 = errors;
 if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-validate84.errors = [{instancePath:instancePath+"/overlapMinutes",schemaPath:"#/properties/overlapMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate96.errors = [{instancePath:instancePath+"/overlapMinutes",schemaPath:"#/properties/overlapMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs1){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 10080 || isNaN(data0)){
-validate84.errors = [{instancePath:instancePath+"/overlapMinutes",schemaPath:"#/properties/overlapMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10080},message:"must be <= 10080"}];
+validate96.errors = [{instancePath:instancePath+"/overlapMinutes",schemaPath:"#/properties/overlapMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10080},message:"must be <= 10080"}];
 return false;
 }
 else {
 if(data0 < 0 || isNaN(data0)){
-validate84.errors = [{instancePath:instancePath+"/overlapMinutes",schemaPath:"#/properties/overlapMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate96.errors = [{instancePath:instancePath+"/overlapMinutes",schemaPath:"#/properties/overlapMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -6083,18 +7230,18 @@ return false;
 }
 }
 else {
-validate84.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate96.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate84.errors = vErrors;
+validate96.errors = vErrors;
 return errors === 0;
 }
 
-export const RolesWrite_body = validate85;
-const schema151 = {"description":"Request body for creating or replacing a role.","type":"object","properties":{"description":{"description":"Purpose of the role.","type":"string","maxLength":2000,"default":""},"permissions":{"description":"Permissions that the role grants. The caller must have all of them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"maxItems":100}},"required":["permissions"],"$id":"spec://export/RolesWrite_body"};
+export const RolesWrite_body = validate97;
+const schema182 = {"description":"Request body for creating or replacing a role.","type":"object","properties":{"description":{"description":"Purpose of the role.","type":"string","maxLength":2000,"default":""},"permissions":{"description":"Permissions that the role grants. The caller must have all of them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"maxItems":100}},"required":["permissions"],"$id":"spec://export/RolesWrite_body"};
 
-function validate85(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate97(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RolesWrite_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6105,7 +7252,7 @@ data.description = "";
 }
 let missing0;
 if((data.permissions === undefined) && (missing0 = "permissions")){
-validate85.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate97.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6114,12 +7261,12 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 2000 && func2(data0) > 2000){
-validate85.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate97.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate85.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate97.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6131,7 +7278,7 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(Array.isArray(data1)){
 if(data1.length > 100){
-validate85.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+validate97.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
@@ -6141,11 +7288,11 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 const _errs5 = errors;
 if(typeof data2 !== "string"){
-validate85.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate97.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
-validate85.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema142.enum},message:"must be equal to one of the allowed values"}];
+validate97.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema173.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid1 = _errs5 === errors;
@@ -6156,7 +7303,7 @@ break;
 }
 }
 else {
-validate85.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate97.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -6169,20 +7316,20 @@ var valid0 = true;
 }
 }
 else {
-validate85.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate97.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate85.errors = vErrors;
+validate97.errors = vErrors;
 return errors === 0;
 }
 
-export const JobsRetryAll_body = validate86;
-const schema153 = {"description":"Request body for running dead jobs again.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"}},"required":["type"],"$id":"spec://export/JobsRetryAll_body"};
-const schema154 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
-const pattern36 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$", "");
+export const JobsRetryAll_body = validate98;
+const schema184 = {"description":"Request body for running dead jobs again.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"}},"required":["type"],"$id":"spec://export/JobsRetryAll_body"};
+const schema185 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
+const pattern48 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$", "");
 
-function validate86(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate98(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/JobsRetryAll_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6190,7 +7337,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.type === undefined) && (missing0 = "type")){
-validate86.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate98.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6199,13 +7346,13 @@ let data0 = data.type;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern36.test(data0)){
-validate86.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{pattern: "^[a-z_]{1,50}[.][a-z_]{1,49}$"},message:"must match pattern \""+"^[a-z_]{1,50}[.][a-z_]{1,49}$"+"\""}];
+if(!pattern48.test(data0)){
+validate98.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{pattern: "^[a-z_]{1,50}[.][a-z_]{1,49}$"},message:"must match pattern \""+"^[a-z_]{1,50}[.][a-z_]{1,49}$"+"\""}];
 return false;
 }
 }
 else {
-validate86.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate98.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6213,19 +7360,19 @@ return false;
 }
 }
 else {
-validate86.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate98.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate86.errors = vErrors;
+validate98.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsEnable_body = validate87;
-const schema155 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsEnable_body"};
-const schema157 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+export const SkillsEnable_body = validate99;
+const schema186 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsEnable_body"};
+const schema188 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
-function validate87(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate99(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsEnable_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6241,12 +7388,12 @@ func4(data0, data, "projectId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
-validate87.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate99.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate87.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate99.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6266,12 +7413,12 @@ func4(data1, data, "sessionId");
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
-validate87.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate99.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate87.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate99.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6283,18 +7430,18 @@ var valid0 = true;
 }
 }
 else {
-validate87.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate99.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate87.errors = vErrors;
+validate99.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsDisable_body = validate88;
-const schema158 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsDisable_body"};
+export const SkillsDisable_body = validate100;
+const schema189 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsDisable_body"};
 
-function validate88(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate100(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsDisable_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6310,12 +7457,12 @@ func4(data0, data, "projectId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
-validate88.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate100.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate88.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate100.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6335,12 +7482,12 @@ func4(data1, data, "sessionId");
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
-validate88.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate100.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate88.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate100.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6352,18 +7499,18 @@ var valid0 = true;
 }
 }
 else {
-validate88.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate100.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate88.errors = vErrors;
+validate100.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsReset_body = validate89;
-const schema161 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsReset_body"};
+export const SkillsReset_body = validate101;
+const schema192 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsReset_body"};
 
-function validate89(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate101(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsReset_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6379,12 +7526,12 @@ func4(data0, data, "projectId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
-validate89.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate101.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate89.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate101.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6404,12 +7551,12 @@ func4(data1, data, "sessionId");
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
-validate89.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate101.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate89.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate101.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6421,24 +7568,24 @@ var valid0 = true;
 }
 }
 else {
-validate89.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate101.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate89.errors = vErrors;
+validate101.errors = vErrors;
 return errors === 0;
 }
 
-export const SignInProvidersWrite_body = validate90;
-const schema164 = {"description":"Request body for creating or replacing a single sign-on provider.","type":"object","properties":{"company":{"description":"Name on the sign-in page. By default the name of the provider.","$ref":"spec://protocol/#/$defs/CompanyName"},"issuer":{"description":"The provider's issuer. The gateway finds its endpoints by OpenID Connect Discovery.","$ref":"spec://protocol/#/$defs/IssuerUrl"},"clientId":{"description":"ID of the gateway at the provider.","$ref":"spec://protocol/#/$defs/ClientId"},"clientSecret":{"description":"Secret of the gateway at the provider. It is stored encrypted and never returned. Can be omitted if the provider exists with this\nissuer and client ID: it then keeps its secret.","type":"string","minLength":1,"maxLength":2000},"role":{"description":"Role of people who sign in for the first time. The caller must have all of its permissions. By default, people need an invitation.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["issuer","clientId"],"$id":"spec://export/SignInProvidersWrite_body"};
-const schema165 = {"description":"Name of a company on the sign-in page, for example `Acme`.","type":"string","minLength":1,"maxLength":100};
-const schema166 = {"description":"HTTP URL of an OpenID Connect issuer, without query and fragment.","type":"string","maxLength":500,"pattern":"^https?://[^\\s?#]+$"};
-const schema167 = {"description":"ID by which an application is registered at an issuer.","type":"string","minLength":1,"maxLength":500};
-const schema168 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
-const pattern43 = new RegExp("^https?://[^\\s?#]+$", "");
-const pattern44 = new RegExp("^[a-z][a-z0-9_-]*$", "");
+export const SignInProvidersWrite_body = validate102;
+const schema195 = {"description":"Request body for creating or replacing a single sign-on provider.","type":"object","properties":{"company":{"description":"Name on the sign-in page. By default the name of the provider.","$ref":"spec://protocol/#/$defs/CompanyName"},"issuer":{"description":"The provider's issuer. The gateway finds its endpoints by OpenID Connect Discovery.","$ref":"spec://protocol/#/$defs/IssuerUrl"},"clientId":{"description":"ID of the gateway at the provider.","$ref":"spec://protocol/#/$defs/ClientId"},"clientSecret":{"description":"Secret of the gateway at the provider. It is stored encrypted and never returned. Can be omitted if the provider exists with this\nissuer and client ID: it then keeps its secret.","type":"string","minLength":1,"maxLength":2000},"role":{"description":"Role of people who sign in for the first time. The caller must have all of its permissions. By default, people need an invitation.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["issuer","clientId"],"$id":"spec://export/SignInProvidersWrite_body"};
+const schema196 = {"description":"Name of a company on the sign-in page, for example `Acme`.","type":"string","minLength":1,"maxLength":100};
+const schema197 = {"description":"HTTP URL of an OpenID Connect issuer, without query and fragment.","type":"string","maxLength":500,"pattern":"^https?://[^\\s?#]+$"};
+const schema198 = {"description":"ID by which an application is registered at an issuer.","type":"string","minLength":1,"maxLength":500};
+const schema199 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const pattern55 = new RegExp("^https?://[^\\s?#]+$", "");
+const pattern56 = new RegExp("^[a-z][a-z0-9_-]*$", "");
 
-function validate90(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate102(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SignInProvidersWrite_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6446,7 +7593,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.issuer === undefined) && (missing0 = "issuer")) || ((data.clientId === undefined) && (missing0 = "clientId"))){
-validate90.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate102.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6457,18 +7604,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 100 && func2(data0) > 100){
-validate90.errors = [{instancePath:instancePath+"/company",schemaPath:"spec://protocol/#/$defs/CompanyName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate102.errors = [{instancePath:instancePath+"/company",schemaPath:"spec://protocol/#/$defs/CompanyName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate90.errors = [{instancePath:instancePath+"/company",schemaPath:"spec://protocol/#/$defs/CompanyName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate102.errors = [{instancePath:instancePath+"/company",schemaPath:"spec://protocol/#/$defs/CompanyName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate90.errors = [{instancePath:instancePath+"/company",schemaPath:"spec://protocol/#/$defs/CompanyName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate102.errors = [{instancePath:instancePath+"/company",schemaPath:"spec://protocol/#/$defs/CompanyName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6484,19 +7631,19 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern43.test(data1)){
-validate90.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s?#]+$"},message:"must match pattern \""+"^https?://[^\\s?#]+$"+"\""}];
+if(!pattern55.test(data1)){
+validate102.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s?#]+$"},message:"must match pattern \""+"^https?://[^\\s?#]+$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 500 && func2(data1) > 500){
-validate90.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+validate102.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 }
 }
 else {
-validate90.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate102.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6513,18 +7660,18 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(data2.length > 500 && func2(data2) > 500){
-validate90.errors = [{instancePath:instancePath+"/clientId",schemaPath:"spec://protocol/#/$defs/ClientId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+validate102.errors = [{instancePath:instancePath+"/clientId",schemaPath:"spec://protocol/#/$defs/ClientId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate90.errors = [{instancePath:instancePath+"/clientId",schemaPath:"spec://protocol/#/$defs/ClientId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate102.errors = [{instancePath:instancePath+"/clientId",schemaPath:"spec://protocol/#/$defs/ClientId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate90.errors = [{instancePath:instancePath+"/clientId",schemaPath:"spec://protocol/#/$defs/ClientId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate102.errors = [{instancePath:instancePath+"/clientId",schemaPath:"spec://protocol/#/$defs/ClientId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6540,18 +7687,18 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
 if(data3.length > 2000 && func2(data3) > 2000){
-validate90.errors = [{instancePath:instancePath+"/clientSecret",schemaPath:"#/properties/clientSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate102.errors = [{instancePath:instancePath+"/clientSecret",schemaPath:"#/properties/clientSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate90.errors = [{instancePath:instancePath+"/clientSecret",schemaPath:"#/properties/clientSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate102.errors = [{instancePath:instancePath+"/clientSecret",schemaPath:"#/properties/clientSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate90.errors = [{instancePath:instancePath+"/clientSecret",schemaPath:"#/properties/clientSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate102.errors = [{instancePath:instancePath+"/clientSecret",schemaPath:"#/properties/clientSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6567,25 +7714,25 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(!pattern44.test(data4)){
-validate90.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
+if(!pattern56.test(data4)){
+validate102.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data4.length > 64 && func2(data4) > 64){
-validate90.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate102.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data4.length < 1){
-validate90.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate102.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate90.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate102.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6601,18 +7748,18 @@ var valid0 = true;
 }
 }
 else {
-validate90.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate102.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate90.errors = vErrors;
+validate102.errors = vErrors;
 return errors === 0;
 }
 
-export const CredentialsWrite_body = validate91;
-const schema169 = {"description":"Request body for creating or replacing a credential.","type":"object","properties":{"value":{"description":"Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.","type":"string","minLength":1,"maxLength":16384}},"required":["value"],"$id":"spec://export/CredentialsWrite_body"};
+export const CredentialsWrite_body = validate103;
+const schema200 = {"description":"Request body for creating or replacing a credential.","type":"object","properties":{"value":{"description":"Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.","type":"string","minLength":1,"maxLength":16384}},"required":["value"],"$id":"spec://export/CredentialsWrite_body"};
 
-function validate91(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate103(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CredentialsWrite_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6620,7 +7767,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.value === undefined) && (missing0 = "value")){
-validate91.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate103.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6630,18 +7777,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 16384 && func2(data0) > 16384){
-validate91.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+validate103.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate91.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate103.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate91.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate103.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6649,18 +7796,18 @@ return false;
 }
 }
 else {
-validate91.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate103.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate91.errors = vErrors;
+validate103.errors = vErrors;
 return errors === 0;
 }
 
-export const CredentialsRotate_body = validate92;
-const schema170 = {"description":"Request body for a rotation of the encryption key.","type":"object","properties":{"allTenants":{"description":"Whether to rotate the key for all tenants of the gateway. Only operators can do this.","type":"boolean","default":false}},"required":[],"$id":"spec://export/CredentialsRotate_body"};
+export const CredentialsRotate_body = validate104;
+const schema201 = {"description":"Request body for a rotation of the encryption key.","type":"object","properties":{"allTenants":{"description":"Whether to rotate the key for all tenants of the gateway. Only operators can do this.","type":"boolean","default":false}},"required":[],"$id":"spec://export/CredentialsRotate_body"};
 
-function validate92(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate104(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CredentialsRotate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6670,23 +7817,23 @@ if(data.allTenants === undefined){
 data.allTenants = false;
 }
 if(typeof data.allTenants !== "boolean"){
-validate92.errors = [{instancePath:instancePath+"/allTenants",schemaPath:"#/properties/allTenants/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate104.errors = [{instancePath:instancePath+"/allTenants",schemaPath:"#/properties/allTenants/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 }
 else {
-validate92.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate104.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate92.errors = vErrors;
+validate104.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalCredentialsWrite_body = validate93;
-const schema171 = {"description":"Request body for creating or replacing a credential.","type":"object","properties":{"value":{"description":"Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.","type":"string","minLength":1,"maxLength":16384}},"required":["value"],"$id":"spec://export/PersonalCredentialsWrite_body"};
+export const PersonalCredentialsWrite_body = validate105;
+const schema202 = {"description":"Request body for creating or replacing a credential.","type":"object","properties":{"value":{"description":"Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.","type":"string","minLength":1,"maxLength":16384}},"required":["value"],"$id":"spec://export/PersonalCredentialsWrite_body"};
 
-function validate93(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate105(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PersonalCredentialsWrite_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6694,7 +7841,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.value === undefined) && (missing0 = "value")){
-validate93.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate105.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6704,18 +7851,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 16384 && func2(data0) > 16384){
-validate93.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+validate105.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate93.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate105.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate93.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate105.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6723,18 +7870,18 @@ return false;
 }
 }
 else {
-validate93.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate105.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate93.errors = vErrors;
+validate105.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalSignInsStart_body = validate94;
-const schema172 = {"description":"Request to sign an agent in.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"methodId":{"description":"One of the agent's methods; with another one the sign-in fails. Defaults to the first.","type":"string","minLength":1,"maxLength":256}},"required":["agentType"],"$id":"spec://export/PersonalSignInsStart_body"};
+export const PersonalSignInsStart_body = validate106;
+const schema203 = {"description":"Request to sign an agent in.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"methodId":{"description":"One of the agent's methods; with another one the sign-in fails. Defaults to the first.","type":"string","minLength":1,"maxLength":256}},"required":["agentType"],"$id":"spec://export/PersonalSignInsStart_body"};
 
-function validate94(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate106(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PersonalSignInsStart_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6742,7 +7889,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.agentType === undefined) && (missing0 = "agentType")){
-validate94.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate106.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6753,24 +7900,24 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
-validate94.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate106.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func2(data0) > 64){
-validate94.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate106.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate94.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate106.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate94.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate106.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6786,18 +7933,18 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 256 && func2(data1) > 256){
-validate94.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate106.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate94.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate106.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate94.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate106.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6810,18 +7957,18 @@ var valid0 = true;
 }
 }
 else {
-validate94.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate106.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate94.errors = vErrors;
+validate106.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalSignInsSendCode_body = validate95;
-const schema174 = {"description":"A code that completes a sign-in.","type":"object","properties":{"code":{"description":"The code that the linked page shows.","type":"string","minLength":1,"maxLength":4096,"pattern":"^[!-~]+$"}},"required":["code"],"$id":"spec://export/PersonalSignInsSendCode_body"};
+export const PersonalSignInsSendCode_body = validate107;
+const schema205 = {"description":"A code that completes a sign-in.","type":"object","properties":{"code":{"description":"The code that the linked page shows.","type":"string","minLength":1,"maxLength":4096,"pattern":"^[!-~]+$"}},"required":["code"],"$id":"spec://export/PersonalSignInsSendCode_body"};
 
-function validate95(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate107(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PersonalSignInsSendCode_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6829,7 +7976,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.code === undefined) && (missing0 = "code")){
-validate95.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate107.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6838,25 +7985,25 @@ let data0 = data.code;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(!pattern10.test(data0)){
-validate95.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/pattern",keyword:"pattern",params:{pattern: "^[!-~]+$"},message:"must match pattern \""+"^[!-~]+$"+"\""}];
+if(!pattern22.test(data0)){
+validate107.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/pattern",keyword:"pattern",params:{pattern: "^[!-~]+$"},message:"must match pattern \""+"^[!-~]+$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 4096 && func2(data0) > 4096){
-validate95.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+validate107.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate95.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate107.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate95.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate107.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6864,20 +8011,20 @@ return false;
 }
 }
 else {
-validate95.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate107.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate95.errors = vErrors;
+validate107.errors = vErrors;
 return errors === 0;
 }
 
-export const InvitationsCreate_body = validate96;
-const schema175 = {"description":"Request body for inviting somebody.","type":"object","properties":{"email":{"description":"Address of the invited person. By default, everybody with the token can accept the invitation.","$ref":"spec://protocol/#/$defs/EmailAddress"},"role":{"description":"Role of the new member. The caller must have all of its permissions, also when the invitation is accepted. Only owners invite owners.","$ref":"spec://protocol/#/$defs/RoleName"},"expiresInHours":{"description":"Time until the invitation expires, in hours.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["role"],"$id":"spec://export/InvitationsCreate_body"};
-const schema176 = {"description":"Email address.","type":"string","maxLength":320,"pattern":"^[^@\\s]+@[^@\\s]+$"};
-const pattern47 = new RegExp("^[^@\\s]+@[^@\\s]+$", "");
+export const InvitationsCreate_body = validate108;
+const schema206 = {"description":"Request body for inviting somebody.","type":"object","properties":{"email":{"description":"Address of the invited person. By default, everybody with the token can accept the invitation.","$ref":"spec://protocol/#/$defs/EmailAddress"},"role":{"description":"Role of the new member. The caller must have all of its permissions, also when the invitation is accepted. Only owners invite owners.","$ref":"spec://protocol/#/$defs/RoleName"},"expiresInHours":{"description":"Time until the invitation expires, in hours.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["role"],"$id":"spec://export/InvitationsCreate_body"};
+const schema207 = {"description":"Email address.","type":"string","maxLength":320,"pattern":"^[^@\\s]+@[^@\\s]+$"};
+const pattern59 = new RegExp("^[^@\\s]+@[^@\\s]+$", "");
 
-function validate96(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate108(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/InvitationsCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6888,7 +8035,7 @@ data.expiresInHours = 168;
 }
 let missing0;
 if((data.role === undefined) && (missing0 = "role")){
-validate96.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate108.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6898,19 +8045,19 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern47.test(data0)){
-validate96.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/pattern",keyword:"pattern",params:{pattern: "^[^@\\s]+@[^@\\s]+$"},message:"must match pattern \""+"^[^@\\s]+@[^@\\s]+$"+"\""}];
+if(!pattern59.test(data0)){
+validate108.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/pattern",keyword:"pattern",params:{pattern: "^[^@\\s]+@[^@\\s]+$"},message:"must match pattern \""+"^[^@\\s]+@[^@\\s]+$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 320 && func2(data0) > 320){
-validate96.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 320 characters"}];
+validate108.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 320 characters"}];
 return false;
 }
 }
 }
 else {
-validate96.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate108.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6926,25 +8073,25 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern44.test(data1)){
-validate96.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
+if(!pattern56.test(data1)){
+validate108.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 64 && func2(data1) > 64){
-validate96.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate108.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate96.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate108.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate96.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate108.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6957,18 +8104,18 @@ if(valid0){
 let data2 = data.expiresInHours;
 const _errs7 = errors;
 if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate96.errors = [{instancePath:instancePath+"/expiresInHours",schemaPath:"#/properties/expiresInHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate108.errors = [{instancePath:instancePath+"/expiresInHours",schemaPath:"#/properties/expiresInHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs7){
 if((typeof data2 == "number") && (isFinite(data2))){
 if(data2 > 720 || isNaN(data2)){
-validate96.errors = [{instancePath:instancePath+"/expiresInHours",schemaPath:"#/properties/expiresInHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
+validate108.errors = [{instancePath:instancePath+"/expiresInHours",schemaPath:"#/properties/expiresInHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
 return false;
 }
 else {
 if(data2 < 1 || isNaN(data2)){
-validate96.errors = [{instancePath:instancePath+"/expiresInHours",schemaPath:"#/properties/expiresInHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate108.errors = [{instancePath:instancePath+"/expiresInHours",schemaPath:"#/properties/expiresInHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -6980,18 +8127,18 @@ var valid0 = _errs7 === errors;
 }
 }
 else {
-validate96.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate108.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate96.errors = vErrors;
+validate108.errors = vErrors;
 return errors === 0;
 }
 
-export const InvitationsAccept_body = validate97;
-const schema178 = {"description":"Request body for accepting an invitation.","type":"object","properties":{"token":{"description":"The invitation's token.","type":"string","minLength":1,"maxLength":200}},"required":["token"],"$id":"spec://export/InvitationsAccept_body"};
+export const InvitationsAccept_body = validate109;
+const schema209 = {"description":"Request body for accepting an invitation.","type":"object","properties":{"token":{"description":"The invitation's token.","type":"string","minLength":1,"maxLength":200}},"required":["token"],"$id":"spec://export/InvitationsAccept_body"};
 
-function validate97(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate109(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/InvitationsAccept_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6999,7 +8146,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.token === undefined) && (missing0 = "token")){
-validate97.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate109.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -7009,18 +8156,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate97.errors = [{instancePath:instancePath+"/token",schemaPath:"#/properties/token/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate109.errors = [{instancePath:instancePath+"/token",schemaPath:"#/properties/token/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate97.errors = [{instancePath:instancePath+"/token",schemaPath:"#/properties/token/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate109.errors = [{instancePath:instancePath+"/token",schemaPath:"#/properties/token/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate97.errors = [{instancePath:instancePath+"/token",schemaPath:"#/properties/token/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate109.errors = [{instancePath:instancePath+"/token",schemaPath:"#/properties/token/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7028,21 +8175,21 @@ return false;
 }
 }
 else {
-validate97.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate109.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate97.errors = vErrors;
+validate109.errors = vErrors;
 return errors === 0;
 }
 
-export const IntegrationsWrite_body = validate98;
-const schema179 = {"description":"Request body for connecting a service. Secrets that are omitted stay unchanged, settings that are omitted are reset.","type":"object","properties":{"token":{"description":"Access token of the service. Required for a new connection, and for another `url`.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"appToken":{"description":"App-level token of Slack, by which the gateway receives events without a public address.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"signingSecret":{"description":"Secret with which Slack or Linear signs the requests that it sends to the gateway.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"url":{"description":"URL of the service's API, for an installation of one's own such as GitHub Enterprise Server. By default the public service.","type":"string","maxLength":500,"pattern":"^https?://[^\\s?#@]+$"},"agentType":{"description":"Agent of the sessions that people start at the service. By default that of the project, or the default one of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of these sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"strangers":{"description":"Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,\nsuch people are rejected.","$ref":"spec://protocol/#/$defs/UserId"},"label":{"description":"Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.","$ref":"spec://protocol/#/$defs/LinearName"},"workingState":{"description":"State in Linear to which an issue moves when the agent begins to work. By default it stays.","$ref":"spec://protocol/#/$defs/LinearName"},"doneState":{"description":"State in Linear to which an issue moves when the agent has answered. By default it stays.","$ref":"spec://protocol/#/$defs/LinearName"}},"required":[],"$id":"spec://export/IntegrationsWrite_body"};
-const schema180 = {"description":"Secret of a connection. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
-const schema186 = {"description":"Name of a label or a state in Linear.","type":"string","minLength":1,"maxLength":100};
-const pattern49 = new RegExp("^https?://[^\\s?#@]+$", "");
+export const IntegrationsWrite_body = validate110;
+const schema210 = {"description":"Request body for connecting a service. Secrets that are omitted stay unchanged, settings that are omitted are reset.","type":"object","properties":{"token":{"description":"Access token of the service. Required for a new connection, and for another `url`.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"appToken":{"description":"App-level token of Slack, by which the gateway receives events without a public address.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"signingSecret":{"description":"Secret with which Slack or Linear signs the requests that it sends to the gateway.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"url":{"description":"URL of the service's API, for an installation of one's own such as GitHub Enterprise Server. By default the public service.","type":"string","maxLength":500,"pattern":"^https?://[^\\s?#@]+$"},"agentType":{"description":"Agent of the sessions that people start at the service. By default that of the project, or the default one of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of these sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"strangers":{"description":"Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,\nsuch people are rejected.","$ref":"spec://protocol/#/$defs/UserId"},"label":{"description":"Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.","$ref":"spec://protocol/#/$defs/LinearName"},"workingState":{"description":"State in Linear to which an issue moves when the agent begins to work. By default it stays.","$ref":"spec://protocol/#/$defs/LinearName"},"doneState":{"description":"State in Linear to which an issue moves when the agent has answered. By default it stays.","$ref":"spec://protocol/#/$defs/LinearName"}},"required":[],"$id":"spec://export/IntegrationsWrite_body"};
+const schema211 = {"description":"Secret of a connection. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
+const schema217 = {"description":"Name of a label or a state in Linear.","type":"string","minLength":1,"maxLength":100};
+const pattern61 = new RegExp("^https?://[^\\s?#@]+$", "");
 
-function validate98(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate110(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/IntegrationsWrite_body" */;
 let vErrors = null;
 let errors = 0;
@@ -7055,18 +8202,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 2000 && func2(data0) > 2000){
-validate98.errors = [{instancePath:instancePath+"/token",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate110.errors = [{instancePath:instancePath+"/token",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate98.errors = [{instancePath:instancePath+"/token",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate110.errors = [{instancePath:instancePath+"/token",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/token",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate110.errors = [{instancePath:instancePath+"/token",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7083,18 +8230,18 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 2000 && func2(data1) > 2000){
-validate98.errors = [{instancePath:instancePath+"/appToken",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate110.errors = [{instancePath:instancePath+"/appToken",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate98.errors = [{instancePath:instancePath+"/appToken",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate110.errors = [{instancePath:instancePath+"/appToken",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/appToken",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate110.errors = [{instancePath:instancePath+"/appToken",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7111,18 +8258,18 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(data2.length > 2000 && func2(data2) > 2000){
-validate98.errors = [{instancePath:instancePath+"/signingSecret",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate110.errors = [{instancePath:instancePath+"/signingSecret",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate98.errors = [{instancePath:instancePath+"/signingSecret",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate110.errors = [{instancePath:instancePath+"/signingSecret",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/signingSecret",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate110.errors = [{instancePath:instancePath+"/signingSecret",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7137,19 +8284,19 @@ let data3 = data.url;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
-if(!pattern49.test(data3)){
-validate98.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s?#@]+$"},message:"must match pattern \""+"^https?://[^\\s?#@]+$"+"\""}];
+if(!pattern61.test(data3)){
+validate110.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s?#@]+$"},message:"must match pattern \""+"^https?://[^\\s?#@]+$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 500 && func2(data3) > 500){
-validate98.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+validate110.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate110.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7166,24 +8313,24 @@ const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern0.test(data4)){
-validate98.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate110.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data4.length > 64 && func2(data4) > 64){
-validate98.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate110.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data4.length < 1){
-validate98.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate110.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate110.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7203,12 +8350,12 @@ func4(data5, data, "projectId");
 if(errors === _errs16){
 if(typeof data5 === "string"){
 if(!pattern1.test(data5)){
-validate98.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate110.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate110.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7225,18 +8372,18 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data6 === "string"){
 if(data6.length > 255 && func2(data6) > 255){
-validate98.errors = [{instancePath:instancePath+"/strangers",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate110.errors = [{instancePath:instancePath+"/strangers",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data6.length < 1){
-validate98.errors = [{instancePath:instancePath+"/strangers",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate110.errors = [{instancePath:instancePath+"/strangers",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/strangers",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate110.errors = [{instancePath:instancePath+"/strangers",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7253,18 +8400,18 @@ const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data7 === "string"){
 if(data7.length > 100 && func2(data7) > 100){
-validate98.errors = [{instancePath:instancePath+"/label",schemaPath:"spec://protocol/#/$defs/LinearName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate110.errors = [{instancePath:instancePath+"/label",schemaPath:"spec://protocol/#/$defs/LinearName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data7.length < 1){
-validate98.errors = [{instancePath:instancePath+"/label",schemaPath:"spec://protocol/#/$defs/LinearName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate110.errors = [{instancePath:instancePath+"/label",schemaPath:"spec://protocol/#/$defs/LinearName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/label",schemaPath:"spec://protocol/#/$defs/LinearName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate110.errors = [{instancePath:instancePath+"/label",schemaPath:"spec://protocol/#/$defs/LinearName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7281,18 +8428,18 @@ const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data8 === "string"){
 if(data8.length > 100 && func2(data8) > 100){
-validate98.errors = [{instancePath:instancePath+"/workingState",schemaPath:"spec://protocol/#/$defs/LinearName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate110.errors = [{instancePath:instancePath+"/workingState",schemaPath:"spec://protocol/#/$defs/LinearName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data8.length < 1){
-validate98.errors = [{instancePath:instancePath+"/workingState",schemaPath:"spec://protocol/#/$defs/LinearName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate110.errors = [{instancePath:instancePath+"/workingState",schemaPath:"spec://protocol/#/$defs/LinearName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/workingState",schemaPath:"spec://protocol/#/$defs/LinearName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate110.errors = [{instancePath:instancePath+"/workingState",schemaPath:"spec://protocol/#/$defs/LinearName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7309,18 +8456,18 @@ const _errs28 = errors;
 if(errors === _errs28){
 if(typeof data9 === "string"){
 if(data9.length > 100 && func2(data9) > 100){
-validate98.errors = [{instancePath:instancePath+"/doneState",schemaPath:"spec://protocol/#/$defs/LinearName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate110.errors = [{instancePath:instancePath+"/doneState",schemaPath:"spec://protocol/#/$defs/LinearName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data9.length < 1){
-validate98.errors = [{instancePath:instancePath+"/doneState",schemaPath:"spec://protocol/#/$defs/LinearName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate110.errors = [{instancePath:instancePath+"/doneState",schemaPath:"spec://protocol/#/$defs/LinearName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/doneState",schemaPath:"spec://protocol/#/$defs/LinearName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate110.errors = [{instancePath:instancePath+"/doneState",schemaPath:"spec://protocol/#/$defs/LinearName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7340,35 +8487,35 @@ var valid0 = true;
 }
 }
 else {
-validate98.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate110.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate98.errors = vErrors;
+validate110.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksCreate_body = validate99;
-const schema189 = {"description":"Request body for creating a webhook.","type":"object","properties":{"url":{"$ref":"spec://protocol/#/$defs/WebhookUrl"},"types":{"$ref":"spec://protocol/#/$defs/EntryTypePrefixes"},"description":{"$ref":"spec://protocol/#/$defs/WebhookDescription"}},"required":["url","types"],"$id":"spec://export/WebhooksCreate_body"};
-const schema190 = {"description":"URL that receives POST requests, without a user name and fragment.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"};
-const schema193 = {"description":"Description of the purpose of a webhook.","type":"string","minLength":1,"maxLength":500};
-const pattern52 = new RegExp("^https?://[^\\s/?#@]+([/?][^\\s#]*)?$", "");
-const schema191 = {"description":"Prefixes of the types of entries that a webhook receives.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":50};
-const schema192 = {"description":"Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions.","type":"string","pattern":"^[a-z][a-z0-9_.]{0,99}$"};
-const pattern53 = new RegExp("^[a-z][a-z0-9_.]{0,99}$", "");
+export const WebhooksCreate_body = validate111;
+const schema220 = {"description":"Request body for creating a webhook.","type":"object","properties":{"url":{"$ref":"spec://protocol/#/$defs/WebhookUrl"},"types":{"$ref":"spec://protocol/#/$defs/EntryTypePrefixes"},"description":{"$ref":"spec://protocol/#/$defs/WebhookDescription"}},"required":["url","types"],"$id":"spec://export/WebhooksCreate_body"};
+const schema221 = {"description":"URL that receives POST requests, without a user name and fragment.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"};
+const schema224 = {"description":"Description of the purpose of a webhook.","type":"string","minLength":1,"maxLength":500};
+const pattern64 = new RegExp("^https?://[^\\s/?#@]+([/?][^\\s#]*)?$", "");
+const schema222 = {"description":"Prefixes of the types of entries that a webhook receives.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":50};
+const schema223 = {"description":"Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions.","type":"string","pattern":"^[a-z][a-z0-9_.]{0,99}$"};
+const pattern65 = new RegExp("^[a-z][a-z0-9_.]{0,99}$", "");
 
-function validate100(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate112(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 50){
-validate100.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+validate112.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
 if(data.length < 1){
-validate100.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate112.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -7380,13 +8527,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern53.test(data0)){
-validate100.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
+if(!pattern65.test(data0)){
+validate112.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
 return false;
 }
 }
 else {
-validate100.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate112.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7399,16 +8546,16 @@ break;
 }
 }
 else {
-validate100.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate112.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate100.errors = vErrors;
+validate112.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate99(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate111(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -7416,7 +8563,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.url === undefined) && (missing0 = "url")) || ((data.types === undefined) && (missing0 = "types"))){
-validate99.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate111.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -7426,19 +8573,19 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern52.test(data0)){
-validate99.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"+"\""}];
+if(!pattern64.test(data0)){
+validate111.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 2000 && func2(data0) > 2000){
-validate99.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate111.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 }
 else {
-validate99.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate111.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7450,8 +8597,8 @@ var valid0 = true;
 if(valid0){
 if(data.types !== undefined){
 const _errs4 = errors;
-if(!(validate100(data.types, {instancePath:instancePath+"/types",parentData:data,parentDataProperty:"types",rootData}))){
-vErrors = vErrors === null ? validate100.errors : vErrors.concat(validate100.errors);
+if(!(validate112(data.types, {instancePath:instancePath+"/types",parentData:data,parentDataProperty:"types",rootData}))){
+vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs4 === errors;
@@ -7467,18 +8614,18 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 500 && func2(data2) > 500){
-validate99.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/WebhookDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+validate111.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/WebhookDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate99.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/WebhookDescription/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate111.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/WebhookDescription/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate99.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/WebhookDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate111.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/WebhookDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7492,29 +8639,29 @@ var valid0 = true;
 }
 }
 else {
-validate99.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate111.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate99.errors = vErrors;
+validate111.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksUpdate_body = validate102;
-const schema194 = {"description":"Request body for changing a webhook. Omitted fields stay unchanged.","type":"object","properties":{"url":{"$ref":"spec://protocol/#/$defs/WebhookUrl"},"types":{"$ref":"spec://protocol/#/$defs/EntryTypePrefixes"},"description":{"description":"New description; null to remove it.","anyOf":[{"$ref":"spec://protocol/#/$defs/WebhookDescription"},{"type":"null"}]},"enabled":{"description":"Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.","type":"boolean"}},"required":[],"$id":"spec://export/WebhooksUpdate_body"};
+export const WebhooksUpdate_body = validate114;
+const schema225 = {"description":"Request body for changing a webhook. Omitted fields stay unchanged.","type":"object","properties":{"url":{"$ref":"spec://protocol/#/$defs/WebhookUrl"},"types":{"$ref":"spec://protocol/#/$defs/EntryTypePrefixes"},"description":{"description":"New description; null to remove it.","anyOf":[{"$ref":"spec://protocol/#/$defs/WebhookDescription"},{"type":"null"}]},"enabled":{"description":"Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.","type":"boolean"}},"required":[],"$id":"spec://export/WebhooksUpdate_body"};
 
-function validate103(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate115(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 50){
-validate103.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+validate115.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
 if(data.length < 1){
-validate103.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate115.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -7526,13 +8673,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern53.test(data0)){
-validate103.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
+if(!pattern65.test(data0)){
+validate115.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
 return false;
 }
 }
 else {
-validate103.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate115.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7545,16 +8692,16 @@ break;
 }
 }
 else {
-validate103.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate115.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate103.errors = vErrors;
+validate115.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate102(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate114(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -7566,19 +8713,19 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern52.test(data0)){
-validate102.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"+"\""}];
+if(!pattern64.test(data0)){
+validate114.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 2000 && func2(data0) > 2000){
-validate102.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate114.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 }
 else {
-validate102.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate114.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7590,8 +8737,8 @@ var valid0 = true;
 if(valid0){
 if(data.types !== undefined){
 const _errs4 = errors;
-if(!(validate103(data.types, {instancePath:instancePath+"/types",parentData:data,parentDataProperty:"types",rootData}))){
-vErrors = vErrors === null ? validate103.errors : vErrors.concat(validate103.errors);
+if(!(validate115(data.types, {instancePath:instancePath+"/types",parentData:data,parentDataProperty:"types",rootData}))){
+vErrors = vErrors === null ? validate115.errors : vErrors.concat(validate115.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs4 === errors;
@@ -7669,7 +8816,7 @@ else {
 vErrors.push(err4);
 }
 errors++;
-validate102.errors = vErrors;
+validate114.errors = vErrors;
 return false;
 }
 else {
@@ -7692,7 +8839,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs12 = errors;
 if(typeof data.enabled !== "boolean"){
-validate102.errors = [{instancePath:instancePath+"/enabled",schemaPath:"#/properties/enabled/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate114.errors = [{instancePath:instancePath+"/enabled",schemaPath:"#/properties/enabled/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs12 === errors;
@@ -7705,23 +8852,23 @@ var valid0 = true;
 }
 }
 else {
-validate102.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate114.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate102.errors = vErrors;
+validate114.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsCreate_body = validate105;
-const schema199 = {"description":"Request body for creating a tenant.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/TenantId"},"name":{"description":"Display name. The ID by default.","$ref":"spec://protocol/#/$defs/TenantName"},"note":{"description":"Empty by default.","$ref":"spec://protocol/#/$defs/TenantNote"}},"required":["id"],"$id":"spec://export/TenantsCreate_body"};
-const schema200 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
-const schema201 = {"description":"Display name of a tenant. It has no control characters, and no white space at its ends.","type":"string","minLength":1,"maxLength":100,"pattern":"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"};
-const schema202 = {"description":"Text about a tenant that only operators see, for example the reason of a suspension.","type":"string","maxLength":2000};
-const pattern56 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", "");
-const pattern57 = new RegExp("^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$", "");
+export const TenantsCreate_body = validate117;
+const schema230 = {"description":"Request body for creating a tenant.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/TenantId"},"name":{"description":"Display name. The ID by default.","$ref":"spec://protocol/#/$defs/TenantName"},"note":{"description":"Empty by default.","$ref":"spec://protocol/#/$defs/TenantNote"}},"required":["id"],"$id":"spec://export/TenantsCreate_body"};
+const schema231 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
+const schema232 = {"description":"Display name of a tenant. It has no control characters, and no white space at its ends.","type":"string","minLength":1,"maxLength":100,"pattern":"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"};
+const schema233 = {"description":"Text about a tenant that only operators see, for example the reason of a suspension.","type":"string","maxLength":2000};
+const pattern68 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", "");
+const pattern69 = new RegExp("^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$", "");
 
-function validate105(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate117(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -7729,7 +8876,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.id === undefined) && (missing0 = "id")){
-validate105.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate117.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -7739,13 +8886,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern56.test(data0)){
-validate105.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+if(!pattern68.test(data0)){
+validate117.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
 return false;
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7761,25 +8908,25 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern57.test(data1)){
-validate105.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
+if(!pattern69.test(data1)){
+validate117.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 100 && func2(data1) > 100){
-validate105.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate117.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate105.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate117.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7796,12 +8943,12 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(data2.length > 2000 && func2(data2) > 2000){
-validate105.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate117.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7815,18 +8962,18 @@ var valid0 = true;
 }
 }
 else {
-validate105.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate117.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate105.errors = vErrors;
+validate117.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsUpdate_body = validate106;
-const schema203 = {"description":"Request body for changing a tenant. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/TenantName"},"note":{"$ref":"spec://protocol/#/$defs/TenantNote"}},"required":[],"$id":"spec://export/TenantsUpdate_body"};
+export const TenantsUpdate_body = validate118;
+const schema234 = {"description":"Request body for changing a tenant. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/TenantName"},"note":{"$ref":"spec://protocol/#/$defs/TenantNote"}},"required":[],"$id":"spec://export/TenantsUpdate_body"};
 
-function validate106(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate118(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -7838,25 +8985,25 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern57.test(data0)){
-validate106.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
+if(!pattern69.test(data0)){
+validate118.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func2(data0) > 100){
-validate106.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate118.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate106.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate118.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate106.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate118.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7873,12 +9020,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 2000 && func2(data1) > 2000){
-validate106.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate118.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate106.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate118.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7890,18 +9037,18 @@ var valid0 = true;
 }
 }
 else {
-validate106.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate118.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate106.errors = vErrors;
+validate118.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsPurge_body = validate107;
-const schema206 = {"description":"Request body for purging a tenant.","type":"object","properties":{"name":{"description":"The current name of the tenant, as a confirmation.","$ref":"spec://protocol/#/$defs/TenantName"}},"required":["name"],"$id":"spec://export/TenantsPurge_body"};
+export const TenantsPurge_body = validate119;
+const schema237 = {"description":"Request body for purging a tenant.","type":"object","properties":{"name":{"description":"The current name of the tenant, as a confirmation.","$ref":"spec://protocol/#/$defs/TenantName"}},"required":["name"],"$id":"spec://export/TenantsPurge_body"};
 
-function validate107(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate119(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsPurge_body" */;
 let vErrors = null;
 let errors = 0;
@@ -7909,7 +9056,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate107.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate119.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -7918,25 +9065,25 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern57.test(data0)){
-validate107.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
+if(!pattern69.test(data0)){
+validate119.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func2(data0) > 100){
-validate107.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate119.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate107.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate119.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate107.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate119.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7944,28 +9091,28 @@ return false;
 }
 }
 else {
-validate107.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate119.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate107.errors = vErrors;
+validate119.errors = vErrors;
 return errors === 0;
 }
 
-export const FlagsWrite_body = validate108;
-const schema208 = {"description":"All flags of the gateway.","type":"object","properties":{"flags":{"description":"Flags with different names. Responses order them by name.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Flag"},"maxItems":200}},"required":["flags"],"$id":"spec://export/FlagsWrite_body"};
-const schema209 = {"description":"A switch that is on for a share of the tenants.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/FlagName"},"percentage":{"description":"Share of the tenants for which the flag is on, in percent. A hash of the flag's name and the tenant's ID selects them, so raising the\npercentage switches the flag off for none.","type":"number","minimum":0,"maximum":100},"description":{"description":"Purpose of the flag.","type":"string","maxLength":2000},"onFor":{"description":"Tenants for which the flag is on, whatever the percentage.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000},"offFor":{"description":"Tenants for which the flag is off, whatever the percentage.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name","percentage"]};
-const schema210 = {"description":"Name of a flag, for example `new-editor`.","type":"string","pattern":"^[a-z][a-z0-9._-]{0,63}$"};
-const pattern60 = new RegExp("^[a-z][a-z0-9._-]{0,63}$", "");
+export const FlagsWrite_body = validate120;
+const schema239 = {"description":"All flags of the gateway.","type":"object","properties":{"flags":{"description":"Flags with different names. Responses order them by name.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Flag"},"maxItems":200}},"required":["flags"],"$id":"spec://export/FlagsWrite_body"};
+const schema240 = {"description":"A switch that is on for a share of the tenants.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/FlagName"},"percentage":{"description":"Share of the tenants for which the flag is on, in percent. A hash of the flag's name and the tenant's ID selects them, so raising the\npercentage switches the flag off for none.","type":"number","minimum":0,"maximum":100},"description":{"description":"Purpose of the flag.","type":"string","maxLength":2000},"onFor":{"description":"Tenants for which the flag is on, whatever the percentage.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000},"offFor":{"description":"Tenants for which the flag is off, whatever the percentage.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name","percentage"]};
+const schema241 = {"description":"Name of a flag, for example `new-editor`.","type":"string","pattern":"^[a-z][a-z0-9._-]{0,63}$"};
+const pattern72 = new RegExp("^[a-z][a-z0-9._-]{0,63}$", "");
 
-function validate109(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate121(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.percentage === undefined) && (missing0 = "percentage"))){
-validate109.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate121.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -7975,13 +9122,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern60.test(data0)){
-validate109.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/FlagName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[a-z][a-z0-9._-]{0,63}$"+"\""}];
+if(!pattern72.test(data0)){
+validate121.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/FlagName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[a-z][a-z0-9._-]{0,63}$"+"\""}];
 return false;
 }
 }
 else {
-validate109.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/FlagName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate121.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/FlagName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7997,18 +9144,18 @@ const _errs4 = errors;
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 100 || isNaN(data1)){
-validate109.errors = [{instancePath:instancePath+"/percentage",schemaPath:"#/properties/percentage/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
+validate121.errors = [{instancePath:instancePath+"/percentage",schemaPath:"#/properties/percentage/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
 return false;
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-validate109.errors = [{instancePath:instancePath+"/percentage",schemaPath:"#/properties/percentage/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate121.errors = [{instancePath:instancePath+"/percentage",schemaPath:"#/properties/percentage/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
 else {
-validate109.errors = [{instancePath:instancePath+"/percentage",schemaPath:"#/properties/percentage/type",keyword:"type",params:{type: "number"},message:"must be number"}];
+validate121.errors = [{instancePath:instancePath+"/percentage",schemaPath:"#/properties/percentage/type",keyword:"type",params:{type: "number"},message:"must be number"}];
 return false;
 }
 }
@@ -8024,12 +9171,12 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 2000 && func2(data2) > 2000){
-validate109.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate121.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate109.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate121.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8045,7 +9192,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 1000){
-validate109.errors = [{instancePath:instancePath+"/onFor",schemaPath:"#/properties/onFor/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+validate121.errors = [{instancePath:instancePath+"/onFor",schemaPath:"#/properties/onFor/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
 return false;
 }
 else {
@@ -8057,13 +9204,13 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data4 === "string"){
-if(!pattern56.test(data4)){
-validate109.errors = [{instancePath:instancePath+"/onFor/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+if(!pattern68.test(data4)){
+validate121.errors = [{instancePath:instancePath+"/onFor/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
 return false;
 }
 }
 else {
-validate109.errors = [{instancePath:instancePath+"/onFor/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate121.errors = [{instancePath:instancePath+"/onFor/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8075,7 +9222,7 @@ break;
 }
 }
 else {
-validate109.errors = [{instancePath:instancePath+"/onFor",schemaPath:"#/properties/onFor/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate121.errors = [{instancePath:instancePath+"/onFor",schemaPath:"#/properties/onFor/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -8091,7 +9238,7 @@ const _errs13 = errors;
 if(errors === _errs13){
 if(Array.isArray(data5)){
 if(data5.length > 1000){
-validate109.errors = [{instancePath:instancePath+"/offFor",schemaPath:"#/properties/offFor/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+validate121.errors = [{instancePath:instancePath+"/offFor",schemaPath:"#/properties/offFor/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
 return false;
 }
 else {
@@ -8103,13 +9250,13 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data6 === "string"){
-if(!pattern56.test(data6)){
-validate109.errors = [{instancePath:instancePath+"/offFor/" + i1,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+if(!pattern68.test(data6)){
+validate121.errors = [{instancePath:instancePath+"/offFor/" + i1,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
 return false;
 }
 }
 else {
-validate109.errors = [{instancePath:instancePath+"/offFor/" + i1,schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate121.errors = [{instancePath:instancePath+"/offFor/" + i1,schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8121,7 +9268,7 @@ break;
 }
 }
 else {
-validate109.errors = [{instancePath:instancePath+"/offFor",schemaPath:"#/properties/offFor/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate121.errors = [{instancePath:instancePath+"/offFor",schemaPath:"#/properties/offFor/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -8137,16 +9284,16 @@ var valid0 = true;
 }
 }
 else {
-validate109.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate121.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate109.errors = vErrors;
+validate121.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate108(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate120(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/FlagsWrite_body" */;
 let vErrors = null;
 let errors = 0;
@@ -8154,7 +9301,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.flags === undefined) && (missing0 = "flags")){
-validate108.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate120.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8164,7 +9311,7 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(Array.isArray(data0)){
 if(data0.length > 200){
-validate108.errors = [{instancePath:instancePath+"/flags",schemaPath:"#/properties/flags/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
+validate120.errors = [{instancePath:instancePath+"/flags",schemaPath:"#/properties/flags/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
 return false;
 }
 else {
@@ -8172,8 +9319,8 @@ var valid1 = true;
 const len0 = data0.length;
 for(let i0=0; i0<len0; i0++){
 const _errs3 = errors;
-if(!(validate109(data0[i0], {instancePath:instancePath+"/flags/" + i0,parentData:data0,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate109.errors : vErrors.concat(validate109.errors);
+if(!(validate121(data0[i0], {instancePath:instancePath+"/flags/" + i0,parentData:data0,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate121.errors : vErrors.concat(validate121.errors);
 errors = vErrors.length;
 }
 var valid1 = _errs3 === errors;
@@ -8184,7 +9331,7 @@ break;
 }
 }
 else {
-validate108.errors = [{instancePath:instancePath+"/flags",schemaPath:"#/properties/flags/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate120.errors = [{instancePath:instancePath+"/flags",schemaPath:"#/properties/flags/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -8192,20 +9339,20 @@ return false;
 }
 }
 else {
-validate108.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate120.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate108.errors = vErrors;
+validate120.errors = vErrors;
 return errors === 0;
 }
 
-export const BillingGrant_body = validate111;
-const schema213 = {"description":"Request body for granting credits.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"note":{"description":"Reason of the grant, for example the number of an invoice.","type":"string","maxLength":500,"default":""}},"required":["amount"],"$id":"spec://export/BillingGrant_body"};
-const schema214 = {"description":"Positive amount of credits, exact to a millionth.","type":"string","pattern":"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"};
-const pattern63 = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$", "");
+export const BillingGrant_body = validate123;
+const schema244 = {"description":"Request body for granting credits.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"note":{"description":"Reason of the grant, for example the number of an invoice.","type":"string","maxLength":500,"default":""}},"required":["amount"],"$id":"spec://export/BillingGrant_body"};
+const schema245 = {"description":"Positive amount of credits, exact to a millionth.","type":"string","pattern":"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"};
+const pattern75 = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$", "");
 
-function validate111(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate123(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/BillingGrant_body" */;
 let vErrors = null;
 let errors = 0;
@@ -8216,7 +9363,7 @@ data.note = "";
 }
 let missing0;
 if((data.amount === undefined) && (missing0 = "amount")){
-validate111.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate123.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8226,13 +9373,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern63.test(data0)){
-validate111.errors = [{instancePath:instancePath+"/amount",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern75.test(data0)){
+validate123.errors = [{instancePath:instancePath+"/amount",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
 return false;
 }
 }
 else {
-validate111.errors = [{instancePath:instancePath+"/amount",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate123.errors = [{instancePath:instancePath+"/amount",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8247,12 +9394,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 500 && func2(data1) > 500){
-validate111.errors = [{instancePath:instancePath+"/note",schemaPath:"#/properties/note/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+validate123.errors = [{instancePath:instancePath+"/note",schemaPath:"#/properties/note/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 }
 else {
-validate111.errors = [{instancePath:instancePath+"/note",schemaPath:"#/properties/note/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate123.errors = [{instancePath:instancePath+"/note",schemaPath:"#/properties/note/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8261,20 +9408,20 @@ var valid0 = _errs4 === errors;
 }
 }
 else {
-validate111.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate123.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate111.errors = vErrors;
+validate123.errors = vErrors;
 return errors === 0;
 }
 
-export const BillingWriteBudget_body = validate112;
-const schema215 = {"description":"Budget of a tenant. It applies to the turns of agents that have a price, whether or not they are charged.","type":"object","properties":{"tenant":{"description":"Limits for the tenant as a whole.","$ref":"spec://protocol/#/$defs/SpendingLimits"},"eachMember":{"description":"Default limits for members without individual ones.","$ref":"spec://protocol/#/$defs/SpendingLimits"},"members":{"description":"Limits for certain members, by user ID. At most `memberLimits`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/SpendingLimits"}}},"required":[],"$id":"spec://export/BillingWriteBudget_body"};
-const schema216 = {"description":"Limits by day and month.","type":"object","properties":{"day":{"$ref":"spec://protocol/#/$defs/SpendingLimit"},"month":{"$ref":"spec://protocol/#/$defs/SpendingLimit"}},"required":[]};
-const schema217 = {"description":"Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted.","type":"object","properties":{"soft":{"description":"Amount above which the journal gets an entry `budget.exceeded`, once in each day or month.","$ref":"spec://protocol/#/$defs/CreditAmount"},"hard":{"description":"Amount that is not exceeded: turns that would exceed it fail with `BUDGET_EXCEEDED`.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":[]};
+export const BillingWriteBudget_body = validate124;
+const schema246 = {"description":"Budget of a tenant. It applies to the turns of agents that have a price, whether or not they are charged.","type":"object","properties":{"tenant":{"description":"Limits for the tenant as a whole.","$ref":"spec://protocol/#/$defs/SpendingLimits"},"eachMember":{"description":"Default limits for members without individual ones.","$ref":"spec://protocol/#/$defs/SpendingLimits"},"members":{"description":"Limits for certain members, by user ID. At most `memberLimits`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/SpendingLimits"}}},"required":[],"$id":"spec://export/BillingWriteBudget_body"};
+const schema247 = {"description":"Limits by day and month.","type":"object","properties":{"day":{"$ref":"spec://protocol/#/$defs/SpendingLimit"},"month":{"$ref":"spec://protocol/#/$defs/SpendingLimit"}},"required":[]};
+const schema248 = {"description":"Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted.","type":"object","properties":{"soft":{"description":"Amount above which the journal gets an entry `budget.exceeded`, once in each day or month.","$ref":"spec://protocol/#/$defs/CreditAmount"},"hard":{"description":"Amount that is not exceeded: turns that would exceed it fail with `BUDGET_EXCEEDED`.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":[]};
 
-function validate114(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate126(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -8285,13 +9432,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern63.test(data0)){
-validate114.errors = [{instancePath:instancePath+"/soft",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern75.test(data0)){
+validate126.errors = [{instancePath:instancePath+"/soft",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
 return false;
 }
 }
 else {
-validate114.errors = [{instancePath:instancePath+"/soft",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate126.errors = [{instancePath:instancePath+"/soft",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8307,13 +9454,13 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern63.test(data1)){
-validate114.errors = [{instancePath:instancePath+"/hard",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern75.test(data1)){
+validate126.errors = [{instancePath:instancePath+"/hard",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
 return false;
 }
 }
 else {
-validate114.errors = [{instancePath:instancePath+"/hard",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate126.errors = [{instancePath:instancePath+"/hard",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8325,24 +9472,24 @@ var valid0 = true;
 }
 }
 else {
-validate114.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate126.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate114.errors = vErrors;
+validate126.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate113(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate125(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.day !== undefined){
 const _errs1 = errors;
-if(!(validate114(data.day, {instancePath:instancePath+"/day",parentData:data,parentDataProperty:"day",rootData}))){
-vErrors = vErrors === null ? validate114.errors : vErrors.concat(validate114.errors);
+if(!(validate126(data.day, {instancePath:instancePath+"/day",parentData:data,parentDataProperty:"day",rootData}))){
+vErrors = vErrors === null ? validate126.errors : vErrors.concat(validate126.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -8353,8 +9500,8 @@ var valid0 = true;
 if(valid0){
 if(data.month !== undefined){
 const _errs2 = errors;
-if(!(validate114(data.month, {instancePath:instancePath+"/month",parentData:data,parentDataProperty:"month",rootData}))){
-vErrors = vErrors === null ? validate114.errors : vErrors.concat(validate114.errors);
+if(!(validate126(data.month, {instancePath:instancePath+"/month",parentData:data,parentDataProperty:"month",rootData}))){
+vErrors = vErrors === null ? validate126.errors : vErrors.concat(validate126.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs2 === errors;
@@ -8365,16 +9512,16 @@ var valid0 = true;
 }
 }
 else {
-validate113.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate125.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate113.errors = vErrors;
+validate125.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate112(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate124(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/BillingWriteBudget_body" */;
 let vErrors = null;
 let errors = 0;
@@ -8382,8 +9529,8 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.tenant !== undefined){
 const _errs1 = errors;
-if(!(validate113(data.tenant, {instancePath:instancePath+"/tenant",parentData:data,parentDataProperty:"tenant",rootData}))){
-vErrors = vErrors === null ? validate113.errors : vErrors.concat(validate113.errors);
+if(!(validate125(data.tenant, {instancePath:instancePath+"/tenant",parentData:data,parentDataProperty:"tenant",rootData}))){
+vErrors = vErrors === null ? validate125.errors : vErrors.concat(validate125.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -8394,8 +9541,8 @@ var valid0 = true;
 if(valid0){
 if(data.eachMember !== undefined){
 const _errs2 = errors;
-if(!(validate113(data.eachMember, {instancePath:instancePath+"/eachMember",parentData:data,parentDataProperty:"eachMember",rootData}))){
-vErrors = vErrors === null ? validate113.errors : vErrors.concat(validate113.errors);
+if(!(validate125(data.eachMember, {instancePath:instancePath+"/eachMember",parentData:data,parentDataProperty:"eachMember",rootData}))){
+vErrors = vErrors === null ? validate125.errors : vErrors.concat(validate125.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs2 === errors;
@@ -8411,8 +9558,8 @@ if(errors === _errs3){
 if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
 for(const key0 in data2){
 const _errs6 = errors;
-if(!(validate113(data2[key0], {instancePath:instancePath+"/members/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data2,parentDataProperty:key0,rootData}))){
-vErrors = vErrors === null ? validate113.errors : vErrors.concat(validate113.errors);
+if(!(validate125(data2[key0], {instancePath:instancePath+"/members/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data2,parentDataProperty:key0,rootData}))){
+vErrors = vErrors === null ? validate125.errors : vErrors.concat(validate125.errors);
 errors = vErrors.length;
 }
 var valid1 = _errs6 === errors;
@@ -8422,7 +9569,7 @@ break;
 }
 }
 else {
-validate112.errors = [{instancePath:instancePath+"/members",schemaPath:"#/properties/members/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate124.errors = [{instancePath:instancePath+"/members",schemaPath:"#/properties/members/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8430,231 +9577,6 @@ var valid0 = _errs3 === errors;
 }
 else {
 var valid0 = true;
-}
-}
-}
-}
-else {
-validate112.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate112.errors = vErrors;
-return errors === 0;
-}
-
-export const AutomationsCreate_body = validate120;
-const schema220 = {"description":"Request body for creating an automation.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work. By default that of the project, or the default agent of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of the sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"prompt":{"description":"Prompt of each run. Required unless there are `steps`.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession","default":"new"},"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers","default":[]},"webhookSecret":{"description":"Secret of the webhook trigger. Required for every scheme except `none`.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"description":"By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.","$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy","default":"one"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes","default":60},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport","default":"never"},"maxCost":{"description":"Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if\nan agent of the automation has no price.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":["name"],"$id":"spec://export/AutomationsCreate_body"};
-const schema221 = {"description":"Name of an automation.","type":"string","minLength":1,"maxLength":200};
-const schema224 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
-const schema248 = {"description":"Session in which runs work: one session of the automation's own, which continues the conversation, or a new one for each run.","type":"string","enum":["own","new"]};
-const schema266 = {"description":"Secret with which a service signs its requests. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
-const schema267 = {"description":"Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. If 100 runs have not\nended, a webhook fails with `RATE_LIMITED`, so that its sender can repeat it, and any other run is skipped.","type":"string","enum":["skip","queue","allow"]};
-const schema268 = {"description":"Rule for runs that were missed by more than a minute because the gateway was not running: start none, the newest one, or up to ten, the\noldest first.","type":"string","enum":["none","one","all"]};
-const schema269 = {"description":"Maximum duration of a run in minutes. A run that exceeds it is stopped and fails. Time in which a workflow waits for the decision of a person\ndoes not count.","type":"integer","minimum":1,"maximum":1440};
-const schema270 = {"description":"Rule for sending the answer of the agent to the creator of an automation, by the channels of their notification settings: never, always, or\nunless there is nothing to report. For the last one, the gateway asks the agent to answer `NOTHING_TO_REPORT` if there is nothing that\nsomebody has to know.","type":"string","enum":["never","always","findings"]};
-const schema225 = {"description":"Steps of a workflow. Each follows all steps to which it refers.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationStep"},"minItems":1,"maxItems":20};
-const schema226 = {"description":"Step of a workflow.","if":{"$ref":"spec://plain/#/$defs/AgentStep"},"then":{"$ref":"spec://protocol/#/$defs/AgentStep"},"else":{"if":{"$ref":"spec://plain/#/$defs/ApprovalStep"},"then":{"$ref":"spec://protocol/#/$defs/ApprovalStep"},"else":{"anyOf":[{"$ref":"spec://plain/#/$defs/AgentStep"},{"$ref":"spec://plain/#/$defs/ApprovalStep"}]}}};
-const schema228 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://plain/#/$defs/StepName"},"after":{"$ref":"spec://plain/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://plain/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://plain/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://plain/#/$defs/StepName"}},"required":["type","name","prompt"]};
-const schema229 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
-const schema232 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
-const schema233 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
-const pattern68 = new RegExp("^[a-z][a-z0-9_]{0,39}$", "");
-const schema230 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://plain/#/$defs/StepName"},"maxItems":20};
-
-function validate125(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(Array.isArray(data)){
-if(data.length > 20){
-validate125.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
-return false;
-}
-else {
-var valid0 = true;
-const len0 = data.length;
-for(let i0=0; i0<len0; i0++){
-let data0 = data[i0];
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern68.test(data0)){
-validate125.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
-return false;
-}
-}
-else {
-validate125.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-if(!valid0){
-break;
-}
-}
-}
-}
-else {
-validate125.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-validate125.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate124(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.prompt === undefined) && (missing0 = "prompt"))){
-validate124.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate124.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("agent" !== data0){
-validate124.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "agent"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.name !== undefined){
-let data1 = data.name;
-const _errs3 = errors;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern68.test(data1)){
-validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
-return false;
-}
-}
-else {
-validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.after !== undefined){
-const _errs6 = errors;
-if(!(validate125(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
-vErrors = vErrors === null ? validate125.errors : vErrors.concat(validate125.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.agentType !== undefined){
-let data3 = data.agentType;
-const _errs7 = errors;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern0.test(data3)){
-validate124.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
-if(data3.length > 64 && func2(data3) > 64){
-validate124.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data3.length < 1){
-validate124.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate124.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs7 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.prompt !== undefined){
-let data4 = data.prompt;
-const _errs10 = errors;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 100000 && func2(data4) > 100000){
-validate124.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
-return false;
-}
-else {
-if(data4.length < 1){
-validate124.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate124.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.continues !== undefined){
-let data5 = data.continues;
-const _errs13 = errors;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data5 === "string"){
-if(!pattern68.test(data5)){
-validate124.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
-return false;
-}
-}
-else {
-validate124.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs13 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
 }
 }
 }
@@ -8668,17 +9590,32 @@ validate124.errors = vErrors;
 return errors === 0;
 }
 
-const schema235 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://protocol/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://protocol/#/$defs/StepName"}},"required":["type","name","prompt"]};
-const schema236 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
-const schema237 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://protocol/#/$defs/StepName"},"maxItems":20};
+export const AutomationsCreate_body = validate132;
+const schema251 = {"description":"Request body for creating an automation.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work. By default that of the project, or the default agent of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of the sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"prompt":{"description":"Prompt of each run. Required unless there are `steps`.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession","default":"new"},"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers","default":[]},"webhookSecret":{"description":"Secret of the webhook trigger. Required for every scheme except `none`.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"description":"By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.","$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy","default":"one"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes","default":60},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport","default":"never"},"maxCost":{"description":"Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if\nan agent of the automation has no price.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":["name"],"$id":"spec://export/AutomationsCreate_body"};
+const schema252 = {"description":"Name of an automation.","type":"string","minLength":1,"maxLength":200};
+const schema255 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
+const schema279 = {"description":"Session in which runs work: one session of the automation's own, which continues the conversation, or a new one for each run.","type":"string","enum":["own","new"]};
+const schema297 = {"description":"Secret with which a service signs its requests. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
+const schema298 = {"description":"Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. If 100 runs have not\nended, a webhook fails with `RATE_LIMITED`, so that its sender can repeat it, and any other run is skipped.","type":"string","enum":["skip","queue","allow"]};
+const schema299 = {"description":"Rule for runs that were missed by more than a minute because the gateway was not running: start none, the newest one, or up to ten, the\noldest first.","type":"string","enum":["none","one","all"]};
+const schema300 = {"description":"Maximum duration of a run in minutes. A run that exceeds it is stopped and fails. Time in which a workflow waits for the decision of a person\ndoes not count.","type":"integer","minimum":1,"maximum":1440};
+const schema301 = {"description":"Rule for sending the answer of the agent to the creator of an automation, by the channels of their notification settings: never, always, or\nunless there is nothing to report. For the last one, the gateway asks the agent to answer `NOTHING_TO_REPORT` if there is nothing that\nsomebody has to know.","type":"string","enum":["never","always","findings"]};
+const schema256 = {"description":"Steps of a workflow. Each follows all steps to which it refers.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationStep"},"minItems":1,"maxItems":20};
+const schema257 = {"description":"Step of a workflow.","if":{"$ref":"spec://plain/#/$defs/AgentStep"},"then":{"$ref":"spec://protocol/#/$defs/AgentStep"},"else":{"if":{"$ref":"spec://plain/#/$defs/ApprovalStep"},"then":{"$ref":"spec://protocol/#/$defs/ApprovalStep"},"else":{"anyOf":[{"$ref":"spec://plain/#/$defs/AgentStep"},{"$ref":"spec://plain/#/$defs/ApprovalStep"}]}}};
+const schema259 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://plain/#/$defs/StepName"},"after":{"$ref":"spec://plain/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://plain/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://plain/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://plain/#/$defs/StepName"}},"required":["type","name","prompt"]};
+const schema260 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
+const schema263 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
+const schema264 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
+const pattern80 = new RegExp("^[a-z][a-z0-9_]{0,39}$", "");
+const schema261 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://plain/#/$defs/StepName"},"maxItems":20};
 
-function validate129(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate137(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 20){
-validate129.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate137.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
@@ -8690,13 +9627,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern68.test(data0)){
-validate129.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern80.test(data0)){
+validate137.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate129.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate137.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8708,23 +9645,23 @@ break;
 }
 }
 else {
-validate129.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate137.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate129.errors = vErrors;
+validate137.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate128(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate136(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.prompt === undefined) && (missing0 = "prompt"))){
-validate128.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate136.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8732,11 +9669,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate128.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate136.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("agent" !== data0){
-validate128.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "agent"},message:"must be equal to constant"}];
+validate136.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "agent"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -8751,13 +9688,13 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern68.test(data1)){
-validate128.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern80.test(data1)){
+validate136.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate128.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate136.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8769,8 +9706,8 @@ var valid0 = true;
 if(valid0){
 if(data.after !== undefined){
 const _errs6 = errors;
-if(!(validate129(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
-vErrors = vErrors === null ? validate129.errors : vErrors.concat(validate129.errors);
+if(!(validate137(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
+vErrors = vErrors === null ? validate137.errors : vErrors.concat(validate137.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs6 === errors;
@@ -8786,24 +9723,24 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
-validate128.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate136.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 64 && func2(data3) > 64){
-validate128.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate136.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate128.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate136.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate128.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate136.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8820,18 +9757,18 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data4 === "string"){
 if(data4.length > 100000 && func2(data4) > 100000){
-validate128.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate136.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data4.length < 1){
-validate128.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate136.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate128.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate136.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8847,13 +9784,13 @@ const _errs13 = errors;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data5 === "string"){
-if(!pattern68.test(data5)){
-validate128.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern80.test(data5)){
+validate136.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate128.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate136.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8870,24 +9807,71 @@ var valid0 = true;
 }
 }
 else {
-validate128.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate136.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate128.errors = vErrors;
+validate136.errors = vErrors;
 return errors === 0;
 }
 
-const schema242 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://plain/#/$defs/StepName"},"after":{"$ref":"spec://plain/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://plain/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720}},"required":["type","name","question"]};
+const schema266 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://protocol/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://protocol/#/$defs/StepName"}},"required":["type","name","prompt"]};
+const schema267 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
+const schema268 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://protocol/#/$defs/StepName"},"maxItems":20};
 
-function validate132(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate141(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 20){
+validate141.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern80.test(data0)){
+validate141.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+return false;
+}
+}
+else {
+validate141.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate141.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate141.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate140(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.question === undefined) && (missing0 = "question"))){
-validate132.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+if((((data.type === undefined) && (missing0 = "type")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.prompt === undefined) && (missing0 = "prompt"))){
+validate140.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8895,11 +9879,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate132.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate140.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("approval" !== data0){
-validate132.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "approval"},message:"must be equal to constant"}];
+if("agent" !== data0){
+validate140.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "agent"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -8914,13 +9898,13 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern68.test(data1)){
-validate132.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern80.test(data1)){
+validate140.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate132.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate140.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8932,8 +9916,171 @@ var valid0 = true;
 if(valid0){
 if(data.after !== undefined){
 const _errs6 = errors;
-if(!(validate125(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
-vErrors = vErrors === null ? validate125.errors : vErrors.concat(validate125.errors);
+if(!(validate141(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
+vErrors = vErrors === null ? validate141.errors : vErrors.concat(validate141.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.agentType !== undefined){
+let data3 = data.agentType;
+const _errs7 = errors;
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data3 === "string"){
+if(!pattern0.test(data3)){
+validate140.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data3.length > 64 && func2(data3) > 64){
+validate140.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate140.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate140.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.prompt !== undefined){
+let data4 = data.prompt;
+const _errs10 = errors;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data4 === "string"){
+if(data4.length > 100000 && func2(data4) > 100000){
+validate140.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
+validate140.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate140.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.continues !== undefined){
+let data5 = data.continues;
+const _errs13 = errors;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data5 === "string"){
+if(!pattern80.test(data5)){
+validate140.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+return false;
+}
+}
+else {
+validate140.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate140.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate140.errors = vErrors;
+return errors === 0;
+}
+
+const schema273 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://plain/#/$defs/StepName"},"after":{"$ref":"spec://plain/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://plain/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720}},"required":["type","name","question"]};
+
+function validate144(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.type === undefined) && (missing0 = "type")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.question === undefined) && (missing0 = "question"))){
+validate144.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate144.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("approval" !== data0){
+validate144.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "approval"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.name !== undefined){
+let data1 = data.name;
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(!pattern80.test(data1)){
+validate144.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+return false;
+}
+}
+else {
+validate144.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.after !== undefined){
+const _errs6 = errors;
+if(!(validate137(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
+vErrors = vErrors === null ? validate137.errors : vErrors.concat(validate137.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs6 === errors;
@@ -8949,18 +10096,18 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 100000 && func2(data3) > 100000){
-validate132.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate144.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate132.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate144.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate132.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate144.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8974,18 +10121,18 @@ if(data.withinHours !== undefined){
 let data4 = data.withinHours;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate132.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate144.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 720 || isNaN(data4)){
-validate132.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
+validate144.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
 return false;
 }
 else {
 if(data4 < 1 || isNaN(data4)){
-validate132.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate144.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -9003,17 +10150,17 @@ var valid0 = true;
 }
 }
 else {
-validate132.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate144.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate132.errors = vErrors;
+validate144.errors = vErrors;
 return errors === 0;
 }
 
-const schema245 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["type","name","question"]};
+const schema276 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["type","name","question"]};
 
-function validate135(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate147(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -9023,7 +10170,7 @@ data.withinHours = 168;
 }
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.question === undefined) && (missing0 = "question"))){
-validate135.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate147.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9031,11 +10178,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate135.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate147.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("approval" !== data0){
-validate135.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "approval"},message:"must be equal to constant"}];
+validate147.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "approval"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -9050,13 +10197,13 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern68.test(data1)){
-validate135.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern80.test(data1)){
+validate147.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate135.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate147.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9068,8 +10215,8 @@ var valid0 = true;
 if(valid0){
 if(data.after !== undefined){
 const _errs6 = errors;
-if(!(validate129(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
-vErrors = vErrors === null ? validate129.errors : vErrors.concat(validate129.errors);
+if(!(validate141(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
+vErrors = vErrors === null ? validate141.errors : vErrors.concat(validate141.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs6 === errors;
@@ -9085,18 +10232,18 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 100000 && func2(data3) > 100000){
-validate135.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate147.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate135.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate147.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate135.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate147.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9109,18 +10256,18 @@ if(valid0){
 let data4 = data.withinHours;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate135.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate147.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 720 || isNaN(data4)){
-validate135.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
+validate147.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
 return false;
 }
 else {
 if(data4 < 1 || isNaN(data4)){
-validate135.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate147.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -9134,23 +10281,23 @@ var valid0 = _errs10 === errors;
 }
 }
 else {
-validate135.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate147.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate135.errors = vErrors;
+validate147.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate122(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate134(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 let valid0 = true;
 const _errs1 = errors;
-if(!(validate124(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate124.errors : vErrors.concat(validate124.errors);
+if(!(validate136(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate136.errors : vErrors.concat(validate136.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs1 === errors;
@@ -9166,8 +10313,8 @@ vErrors = null;
 let ifClause0;
 if(_valid0){
 const _errs2 = errors;
-if(!(validate128(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate128.errors : vErrors.concat(validate128.errors);
+if(!(validate140(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate140.errors : vErrors.concat(validate140.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs2 === errors;
@@ -9179,8 +10326,8 @@ const _errs3 = errors;
 const _errs4 = errors;
 let valid1 = true;
 const _errs5 = errors;
-if(!(validate132(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate132.errors : vErrors.concat(validate132.errors);
+if(!(validate144(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate144.errors : vErrors.concat(validate144.errors);
 errors = vErrors.length;
 }
 var _valid1 = _errs5 === errors;
@@ -9196,8 +10343,8 @@ vErrors = null;
 let ifClause1;
 if(_valid1){
 const _errs6 = errors;
-if(!(validate135(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate135.errors : vErrors.concat(validate135.errors);
+if(!(validate147(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate147.errors : vErrors.concat(validate147.errors);
 errors = vErrors.length;
 }
 var _valid1 = _errs6 === errors;
@@ -9209,16 +10356,16 @@ const _errs7 = errors;
 const _errs8 = errors;
 let valid2 = false;
 const _errs9 = errors;
-if(!(validate124(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate124.errors : vErrors.concat(validate124.errors);
+if(!(validate136(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate136.errors : vErrors.concat(validate136.errors);
 errors = vErrors.length;
 }
 var _valid2 = _errs9 === errors;
 valid2 = valid2 || _valid2;
 if(!valid2){
 const _errs10 = errors;
-if(!(validate132(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate132.errors : vErrors.concat(validate132.errors);
+if(!(validate144(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate144.errors : vErrors.concat(validate144.errors);
 errors = vErrors.length;
 }
 var _valid2 = _errs10 === errors;
@@ -9233,7 +10380,7 @@ else {
 vErrors.push(err0);
 }
 errors++;
-validate122.errors = vErrors;
+validate134.errors = vErrors;
 return false;
 }
 else {
@@ -9260,7 +10407,7 @@ else {
 vErrors.push(err1);
 }
 errors++;
-validate122.errors = vErrors;
+validate134.errors = vErrors;
 return false;
 }
 var _valid0 = _errs3 === errors;
@@ -9276,26 +10423,26 @@ else {
 vErrors.push(err2);
 }
 errors++;
-validate122.errors = vErrors;
+validate134.errors = vErrors;
 return false;
 }
-validate122.errors = vErrors;
+validate134.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate121(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate133(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 20){
-validate121.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate133.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 if(data.length < 1){
-validate121.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate133.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -9303,8 +10450,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate122(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate122.errors : vErrors.concat(validate122.errors);
+if(!(validate134(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate134.errors : vErrors.concat(validate134.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -9316,27 +10463,27 @@ break;
 }
 }
 else {
-validate121.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate133.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate121.errors = vErrors;
+validate133.errors = vErrors;
 return errors === 0;
 }
 
-const schema249 = {"description":"Triggers of an automation. Without any, it runs only on request.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationTrigger"},"maxItems":10};
-const schema250 = {"description":"Condition for starting runs.","anyOf":[{"$ref":"spec://protocol/#/$defs/ScheduleTrigger"},{"$ref":"spec://protocol/#/$defs/IntervalTrigger"},{"$ref":"spec://protocol/#/$defs/EventTrigger"},{"$ref":"spec://protocol/#/$defs/WebhookTrigger"}]};
-const schema251 = {"description":"Starts runs by the clock of a time zone. When the clock goes forward, times that do not exist run when the gap ends. When it goes back, times\nthat occur twice run once. Patterns for every hour, or every second hour and so on, follow real time instead.","type":"object","properties":{"type":{"type":"string","const":"schedule"},"cron":{"$ref":"spec://protocol/#/$defs/CronPattern"},"timeZone":{"description":"Time zone of the pattern.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["type","cron","timeZone"]};
-const schema252 = {"description":"Cron pattern with five fields: minute, hour, day of the month, month, day of the week. For example, `0 9 * * MON-FRI` is 9:00 on\nweekdays.","type":"string","minLength":1,"maxLength":200};
+const schema280 = {"description":"Triggers of an automation. Without any, it runs only on request.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationTrigger"},"maxItems":10};
+const schema281 = {"description":"Condition for starting runs.","anyOf":[{"$ref":"spec://protocol/#/$defs/ScheduleTrigger"},{"$ref":"spec://protocol/#/$defs/IntervalTrigger"},{"$ref":"spec://protocol/#/$defs/EventTrigger"},{"$ref":"spec://protocol/#/$defs/WebhookTrigger"}]};
+const schema282 = {"description":"Starts runs by the clock of a time zone. When the clock goes forward, times that do not exist run when the gap ends. When it goes back, times\nthat occur twice run once. Patterns for every hour, or every second hour and so on, follow real time instead.","type":"object","properties":{"type":{"type":"string","const":"schedule"},"cron":{"$ref":"spec://protocol/#/$defs/CronPattern"},"timeZone":{"description":"Time zone of the pattern.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["type","cron","timeZone"]};
+const schema283 = {"description":"Cron pattern with five fields: minute, hour, day of the month, month, day of the week. For example, `0 9 * * MON-FRI` is 9:00 on\nweekdays.","type":"string","minLength":1,"maxLength":200};
 
-function validate144(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate156(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.cron === undefined) && (missing0 = "cron"))) || ((data.timeZone === undefined) && (missing0 = "timeZone"))){
-validate144.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate156.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9344,11 +10491,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate144.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate156.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("schedule" !== data0){
-validate144.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "schedule"},message:"must be equal to constant"}];
+validate156.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "schedule"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -9364,18 +10511,18 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 200 && func2(data1) > 200){
-validate144.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate156.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate144.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate156.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate144.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate156.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9391,19 +10538,19 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern13.test(data2)){
-validate144.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
+if(!pattern25.test(data2)){
+validate156.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 64 && func2(data2) > 64){
-validate144.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate156.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 }
 }
 else {
-validate144.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate156.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9417,26 +10564,26 @@ var valid0 = true;
 }
 }
 else {
-validate144.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate156.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate144.errors = vErrors;
+validate156.errors = vErrors;
 return errors === 0;
 }
 
-const schema254 = {"description":"Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their start\ninstead, on each day.","type":"object","properties":{"type":{"type":"string","const":"interval"},"seconds":{"description":"Time from one run to the next, in seconds.","type":"integer","minimum":1,"maximum":31536000},"activeHours":{"description":"Hours of the day in which runs may start. By default always.","$ref":"spec://protocol/#/$defs/ActiveHours"}},"required":["type","seconds"]};
-const schema255 = {"description":"Hours of the day in which runs may start.","type":"object","properties":{"from":{"description":"Start time.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"days":{"description":"Days on which the hours begin. By default all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Weekday"},"minItems":1,"maxItems":7},"timeZone":{"description":"Time zone of the hours.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["from","to","timeZone"]};
-const schema258 = {"description":"Day of the week.","type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
+const schema285 = {"description":"Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their start\ninstead, on each day.","type":"object","properties":{"type":{"type":"string","const":"interval"},"seconds":{"description":"Time from one run to the next, in seconds.","type":"integer","minimum":1,"maximum":31536000},"activeHours":{"description":"Hours of the day in which runs may start. By default always.","$ref":"spec://protocol/#/$defs/ActiveHours"}},"required":["type","seconds"]};
+const schema286 = {"description":"Hours of the day in which runs may start.","type":"object","properties":{"from":{"description":"Start time.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"days":{"description":"Days on which the hours begin. By default all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Weekday"},"minItems":1,"maxItems":7},"timeZone":{"description":"Time zone of the hours.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["from","to","timeZone"]};
+const schema289 = {"description":"Day of the week.","type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
 
-function validate147(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate159(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.from === undefined) && (missing0 = "from")) || ((data.to === undefined) && (missing0 = "to"))) || ((data.timeZone === undefined) && (missing0 = "timeZone"))){
-validate147.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate159.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9446,13 +10593,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern11.test(data0)){
-validate147.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
+if(!pattern23.test(data0)){
+validate159.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
 return false;
 }
 }
 else {
-validate147.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate159.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9468,13 +10615,13 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern11.test(data1)){
-validate147.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
+if(!pattern23.test(data1)){
+validate159.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
 return false;
 }
 }
 else {
-validate147.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate159.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9490,12 +10637,12 @@ const _errs7 = errors;
 if(errors === _errs7){
 if(Array.isArray(data2)){
 if(data2.length > 7){
-validate147.errors = [{instancePath:instancePath+"/days",schemaPath:"#/properties/days/maxItems",keyword:"maxItems",params:{limit: 7},message:"must NOT have more than 7 items"}];
+validate159.errors = [{instancePath:instancePath+"/days",schemaPath:"#/properties/days/maxItems",keyword:"maxItems",params:{limit: 7},message:"must NOT have more than 7 items"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate147.errors = [{instancePath:instancePath+"/days",schemaPath:"#/properties/days/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate159.errors = [{instancePath:instancePath+"/days",schemaPath:"#/properties/days/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -9505,11 +10652,11 @@ for(let i0=0; i0<len0; i0++){
 let data3 = data2[i0];
 const _errs9 = errors;
 if(typeof data3 !== "string"){
-validate147.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec://protocol/#/$defs/Weekday/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate159.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec://protocol/#/$defs/Weekday/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((data3 === "MON") || (data3 === "TUE")) || (data3 === "WED")) || (data3 === "THU")) || (data3 === "FRI")) || (data3 === "SAT")) || (data3 === "SUN"))){
-validate147.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec://protocol/#/$defs/Weekday/enum",keyword:"enum",params:{allowedValues: schema258.enum},message:"must be equal to one of the allowed values"}];
+validate159.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec://protocol/#/$defs/Weekday/enum",keyword:"enum",params:{allowedValues: schema289.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid3 = _errs9 === errors;
@@ -9521,7 +10668,7 @@ break;
 }
 }
 else {
-validate147.errors = [{instancePath:instancePath+"/days",schemaPath:"#/properties/days/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate159.errors = [{instancePath:instancePath+"/days",schemaPath:"#/properties/days/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -9537,19 +10684,19 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(!pattern13.test(data4)){
-validate147.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
+if(!pattern25.test(data4)){
+validate159.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
 return false;
 }
 else {
 if(data4.length > 64 && func2(data4) > 64){
-validate147.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate159.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 }
 }
 else {
-validate147.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate159.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9564,23 +10711,23 @@ var valid0 = true;
 }
 }
 else {
-validate147.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate159.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate147.errors = vErrors;
+validate159.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate146(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate158(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.type === undefined) && (missing0 = "type")) || ((data.seconds === undefined) && (missing0 = "seconds"))){
-validate146.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate158.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9588,11 +10735,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate146.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate158.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("interval" !== data0){
-validate146.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "interval"},message:"must be equal to constant"}];
+validate158.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "interval"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -9605,18 +10752,18 @@ if(data.seconds !== undefined){
 let data1 = data.seconds;
 const _errs3 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-validate146.errors = [{instancePath:instancePath+"/seconds",schemaPath:"#/properties/seconds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate158.errors = [{instancePath:instancePath+"/seconds",schemaPath:"#/properties/seconds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs3){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 31536000 || isNaN(data1)){
-validate146.errors = [{instancePath:instancePath+"/seconds",schemaPath:"#/properties/seconds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 31536000},message:"must be <= 31536000"}];
+validate158.errors = [{instancePath:instancePath+"/seconds",schemaPath:"#/properties/seconds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 31536000},message:"must be <= 31536000"}];
 return false;
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-validate146.errors = [{instancePath:instancePath+"/seconds",schemaPath:"#/properties/seconds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate158.errors = [{instancePath:instancePath+"/seconds",schemaPath:"#/properties/seconds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -9630,8 +10777,8 @@ var valid0 = true;
 if(valid0){
 if(data.activeHours !== undefined){
 const _errs5 = errors;
-if(!(validate147(data.activeHours, {instancePath:instancePath+"/activeHours",parentData:data,parentDataProperty:"activeHours",rootData}))){
-vErrors = vErrors === null ? validate147.errors : vErrors.concat(validate147.errors);
+if(!(validate159(data.activeHours, {instancePath:instancePath+"/activeHours",parentData:data,parentDataProperty:"activeHours",rootData}))){
+vErrors = vErrors === null ? validate159.errors : vErrors.concat(validate159.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs5 === errors;
@@ -9644,24 +10791,24 @@ var valid0 = true;
 }
 }
 else {
-validate146.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate158.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate146.errors = vErrors;
+validate158.errors = vErrors;
 return errors === 0;
 }
 
-const schema260 = {"description":"Starts a run for each new entry of the tenant's journal that the creator of the automation may read. Automations can trigger each other, or\nthemselves: such a chain ends after three runs.","type":"object","properties":{"type":{"type":"string","const":"event"},"types":{"description":"Prefixes of the types of entries.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":20}},"required":["type","types"]};
+const schema291 = {"description":"Starts a run for each new entry of the tenant's journal that the creator of the automation may read. Automations can trigger each other, or\nthemselves: such a chain ends after three runs.","type":"object","properties":{"type":{"type":"string","const":"event"},"types":{"description":"Prefixes of the types of entries.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":20}},"required":["type","types"]};
 
-function validate150(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate162(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.type === undefined) && (missing0 = "type")) || ((data.types === undefined) && (missing0 = "types"))){
-validate150.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate162.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9669,11 +10816,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate150.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate162.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("event" !== data0){
-validate150.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "event"},message:"must be equal to constant"}];
+validate162.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "event"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -9688,12 +10835,12 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(Array.isArray(data1)){
 if(data1.length > 20){
-validate150.errors = [{instancePath:instancePath+"/types",schemaPath:"#/properties/types/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate162.errors = [{instancePath:instancePath+"/types",schemaPath:"#/properties/types/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate150.errors = [{instancePath:instancePath+"/types",schemaPath:"#/properties/types/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate162.errors = [{instancePath:instancePath+"/types",schemaPath:"#/properties/types/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -9705,13 +10852,13 @@ const _errs5 = errors;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern53.test(data2)){
-validate150.errors = [{instancePath:instancePath+"/types/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
+if(!pattern65.test(data2)){
+validate162.errors = [{instancePath:instancePath+"/types/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
 return false;
 }
 }
 else {
-validate150.errors = [{instancePath:instancePath+"/types/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate162.errors = [{instancePath:instancePath+"/types/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9724,7 +10871,7 @@ break;
 }
 }
 else {
-validate150.errors = [{instancePath:instancePath+"/types",schemaPath:"#/properties/types/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate162.errors = [{instancePath:instancePath+"/types",schemaPath:"#/properties/types/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -9737,28 +10884,28 @@ var valid0 = true;
 }
 }
 else {
-validate150.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate162.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate150.errors = vErrors;
+validate162.errors = vErrors;
 return errors === 0;
 }
 
-const schema262 = {"description":"Starts a run for each request that another service sends to `webhookUrl`. An automation has at most one such trigger.","type":"object","properties":{"type":{"type":"string","const":"webhook"},"scheme":{"$ref":"spec://protocol/#/$defs/WebhookScheme"},"conditions":{"description":"Conditions that a request has to meet. Others start no run.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WebhookCondition"},"maxItems":10}},"required":["type","scheme"]};
-const schema263 = {"description":"Rules by which a service signs its requests. With `none`, only the secret in the URL protects the automation.","type":"string","enum":["none","github","slack","stripe","standard"]};
-const schema264 = {"description":"Condition for a request of another service: one of its fields has one of several values.","type":"object","properties":{"field":{"description":"Name of the field as in a placeholder, for example `body.action` or `headers.x-github-event`.","type":"string","maxLength":200,"pattern":"^(body|headers)([.][A-Za-z0-9_-]+)+$"},"values":{"description":"Values, of which the field must have one. Compared as text, so `7` and `true` also match a number and a boolean.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ConditionValue"},"minItems":1,"maxItems":20}},"required":["field","values"]};
-const schema265 = {"description":"Text that a field of a request may have.","type":"string","maxLength":200};
-const pattern83 = new RegExp("^(body|headers)([.][A-Za-z0-9_-]+)+$", "");
+const schema293 = {"description":"Starts a run for each request that another service sends to `webhookUrl`. An automation has at most one such trigger.","type":"object","properties":{"type":{"type":"string","const":"webhook"},"scheme":{"$ref":"spec://protocol/#/$defs/WebhookScheme"},"conditions":{"description":"Conditions that a request has to meet. Others start no run.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WebhookCondition"},"maxItems":10}},"required":["type","scheme"]};
+const schema294 = {"description":"Rules by which a service signs its requests. With `none`, only the secret in the URL protects the automation.","type":"string","enum":["none","github","slack","stripe","standard"]};
+const schema295 = {"description":"Condition for a request of another service: one of its fields has one of several values.","type":"object","properties":{"field":{"description":"Name of the field as in a placeholder, for example `body.action` or `headers.x-github-event`.","type":"string","maxLength":200,"pattern":"^(body|headers)([.][A-Za-z0-9_-]+)+$"},"values":{"description":"Values, of which the field must have one. Compared as text, so `7` and `true` also match a number and a boolean.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ConditionValue"},"minItems":1,"maxItems":20}},"required":["field","values"]};
+const schema296 = {"description":"Text that a field of a request may have.","type":"string","maxLength":200};
+const pattern95 = new RegExp("^(body|headers)([.][A-Za-z0-9_-]+)+$", "");
 
-function validate153(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate165(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.field === undefined) && (missing0 = "field")) || ((data.values === undefined) && (missing0 = "values"))){
-validate153.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate165.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9767,19 +10914,19 @@ let data0 = data.field;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(!pattern83.test(data0)){
-validate153.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/pattern",keyword:"pattern",params:{pattern: "^(body|headers)([.][A-Za-z0-9_-]+)+$"},message:"must match pattern \""+"^(body|headers)([.][A-Za-z0-9_-]+)+$"+"\""}];
+if(!pattern95.test(data0)){
+validate165.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/pattern",keyword:"pattern",params:{pattern: "^(body|headers)([.][A-Za-z0-9_-]+)+$"},message:"must match pattern \""+"^(body|headers)([.][A-Za-z0-9_-]+)+$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 200 && func2(data0) > 200){
-validate153.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate165.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 }
 }
 else {
-validate153.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate165.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9795,12 +10942,12 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(Array.isArray(data1)){
 if(data1.length > 20){
-validate153.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate165.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate153.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate165.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -9813,12 +10960,12 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 200 && func2(data2) > 200){
-validate153.errors = [{instancePath:instancePath+"/values/" + i0,schemaPath:"spec://protocol/#/$defs/ConditionValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate165.errors = [{instancePath:instancePath+"/values/" + i0,schemaPath:"spec://protocol/#/$defs/ConditionValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 }
 else {
-validate153.errors = [{instancePath:instancePath+"/values/" + i0,schemaPath:"spec://protocol/#/$defs/ConditionValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate165.errors = [{instancePath:instancePath+"/values/" + i0,schemaPath:"spec://protocol/#/$defs/ConditionValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9831,7 +10978,7 @@ break;
 }
 }
 else {
-validate153.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate165.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -9844,23 +10991,23 @@ var valid0 = true;
 }
 }
 else {
-validate153.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate165.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate153.errors = vErrors;
+validate165.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate152(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate164(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.type === undefined) && (missing0 = "type")) || ((data.scheme === undefined) && (missing0 = "scheme"))){
-validate152.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate164.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9868,11 +11015,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate152.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate164.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("webhook" !== data0){
-validate152.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "webhook"},message:"must be equal to constant"}];
+validate164.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "webhook"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -9885,11 +11032,11 @@ if(data.scheme !== undefined){
 let data1 = data.scheme;
 const _errs3 = errors;
 if(typeof data1 !== "string"){
-validate152.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://protocol/#/$defs/WebhookScheme/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate164.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://protocol/#/$defs/WebhookScheme/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((data1 === "none") || (data1 === "github")) || (data1 === "slack")) || (data1 === "stripe")) || (data1 === "standard"))){
-validate152.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://protocol/#/$defs/WebhookScheme/enum",keyword:"enum",params:{allowedValues: schema263.enum},message:"must be equal to one of the allowed values"}];
+validate164.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://protocol/#/$defs/WebhookScheme/enum",keyword:"enum",params:{allowedValues: schema294.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs3 === errors;
@@ -9904,7 +11051,7 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(Array.isArray(data2)){
 if(data2.length > 10){
-validate152.errors = [{instancePath:instancePath+"/conditions",schemaPath:"#/properties/conditions/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
+validate164.errors = [{instancePath:instancePath+"/conditions",schemaPath:"#/properties/conditions/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
 return false;
 }
 else {
@@ -9912,8 +11059,8 @@ var valid2 = true;
 const len0 = data2.length;
 for(let i0=0; i0<len0; i0++){
 const _errs8 = errors;
-if(!(validate153(data2[i0], {instancePath:instancePath+"/conditions/" + i0,parentData:data2,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate153.errors : vErrors.concat(validate153.errors);
+if(!(validate165(data2[i0], {instancePath:instancePath+"/conditions/" + i0,parentData:data2,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate165.errors : vErrors.concat(validate165.errors);
 errors = vErrors.length;
 }
 var valid2 = _errs8 === errors;
@@ -9924,7 +11071,7 @@ break;
 }
 }
 else {
-validate152.errors = [{instancePath:instancePath+"/conditions",schemaPath:"#/properties/conditions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate164.errors = [{instancePath:instancePath+"/conditions",schemaPath:"#/properties/conditions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -9938,47 +11085,47 @@ var valid0 = true;
 }
 }
 else {
-validate152.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate164.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate152.errors = vErrors;
+validate164.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate143(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate155(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 let valid0 = false;
 const _errs1 = errors;
-if(!(validate144(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate144.errors : vErrors.concat(validate144.errors);
+if(!(validate156(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate156.errors : vErrors.concat(validate156.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs1 === errors;
 valid0 = valid0 || _valid0;
 if(!valid0){
 const _errs2 = errors;
-if(!(validate146(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate146.errors : vErrors.concat(validate146.errors);
+if(!(validate158(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate158.errors : vErrors.concat(validate158.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs2 === errors;
 valid0 = valid0 || _valid0;
 if(!valid0){
 const _errs3 = errors;
-if(!(validate150(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate150.errors : vErrors.concat(validate150.errors);
+if(!(validate162(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate162.errors : vErrors.concat(validate162.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs3 === errors;
 valid0 = valid0 || _valid0;
 if(!valid0){
 const _errs4 = errors;
-if(!(validate152(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate152.errors : vErrors.concat(validate152.errors);
+if(!(validate164(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate164.errors : vErrors.concat(validate164.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs4 === errors;
@@ -9995,7 +11142,7 @@ else {
 vErrors.push(err0);
 }
 errors++;
-validate143.errors = vErrors;
+validate155.errors = vErrors;
 return false;
 }
 else {
@@ -10009,18 +11156,18 @@ vErrors = null;
 }
 }
 }
-validate143.errors = vErrors;
+validate155.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate142(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate154(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 10){
-validate142.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
+validate154.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
 return false;
 }
 else {
@@ -10028,8 +11175,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate143(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate143.errors : vErrors.concat(validate143.errors);
+if(!(validate155(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate155.errors : vErrors.concat(validate155.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -10040,16 +11187,16 @@ break;
 }
 }
 else {
-validate142.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate154.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate142.errors = vErrors;
+validate154.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate120(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate132(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -10072,7 +11219,7 @@ data.report = "never";
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate120.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate132.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -10083,18 +11230,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate120.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate132.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate120.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate132.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate120.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10111,24 +11258,24 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate120.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate132.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 64 && func2(data1) > 64){
-validate120.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate132.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate120.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate132.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate120.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10148,12 +11295,12 @@ func4(data2, data, "projectId");
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern1.test(data2)){
-validate120.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate132.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate120.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10170,18 +11317,18 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
 if(data3.length > 100000 && func2(data3) > 100000){
-validate120.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate132.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate120.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate132.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate120.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10193,8 +11340,8 @@ var valid0 = true;
 if(valid0){
 if(data.steps !== undefined){
 const _errs13 = errors;
-if(!(validate121(data.steps, {instancePath:instancePath+"/steps",parentData:data,parentDataProperty:"steps",rootData}))){
-vErrors = vErrors === null ? validate121.errors : vErrors.concat(validate121.errors);
+if(!(validate133(data.steps, {instancePath:instancePath+"/steps",parentData:data,parentDataProperty:"steps",rootData}))){
+vErrors = vErrors === null ? validate133.errors : vErrors.concat(validate133.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs13 === errors;
@@ -10206,18 +11353,18 @@ if(valid0){
 let data5 = data.session;
 const _errs14 = errors;
 if(typeof data5 !== "string"){
-validate120.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((data5 === "own") || (data5 === "new"))){
-validate120.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema248.enum},message:"must be equal to one of the allowed values"}];
+validate132.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema279.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs14 === errors;
 if(valid0){
 const _errs17 = errors;
-if(!(validate142(data.triggers, {instancePath:instancePath+"/triggers",parentData:data,parentDataProperty:"triggers",rootData}))){
-vErrors = vErrors === null ? validate142.errors : vErrors.concat(validate142.errors);
+if(!(validate154(data.triggers, {instancePath:instancePath+"/triggers",parentData:data,parentDataProperty:"triggers",rootData}))){
+vErrors = vErrors === null ? validate154.errors : vErrors.concat(validate154.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs17 === errors;
@@ -10229,18 +11376,18 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
 if(data7.length > 2000 && func2(data7) > 2000){
-validate120.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate132.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(data7.length < 1){
-validate120.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate132.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate120.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10254,11 +11401,11 @@ if(data.overlap !== undefined){
 let data8 = data.overlap;
 const _errs21 = errors;
 if(typeof data8 !== "string"){
-validate120.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data8 === "skip") || (data8 === "queue")) || (data8 === "allow"))){
-validate120.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema267.enum},message:"must be equal to one of the allowed values"}];
+validate132.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema298.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs21 === errors;
@@ -10270,11 +11417,11 @@ if(valid0){
 let data9 = data.catchUp;
 const _errs24 = errors;
 if(typeof data9 !== "string"){
-validate120.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data9 === "none") || (data9 === "one")) || (data9 === "all"))){
-validate120.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema268.enum},message:"must be equal to one of the allowed values"}];
+validate132.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema299.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs24 === errors;
@@ -10283,18 +11430,18 @@ let data10 = data.timeoutMinutes;
 const _errs27 = errors;
 const _errs28 = errors;
 if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-validate120.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate132.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs28){
 if((typeof data10 == "number") && (isFinite(data10))){
 if(data10 > 1440 || isNaN(data10)){
-validate120.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1440},message:"must be <= 1440"}];
+validate132.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1440},message:"must be <= 1440"}];
 return false;
 }
 else {
 if(data10 < 1 || isNaN(data10)){
-validate120.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate132.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -10305,11 +11452,11 @@ if(valid0){
 let data11 = data.report;
 const _errs30 = errors;
 if(typeof data11 !== "string"){
-validate120.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data11 === "never") || (data11 === "always")) || (data11 === "findings"))){
-validate120.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema270.enum},message:"must be equal to one of the allowed values"}];
+validate132.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema301.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs30 === errors;
@@ -10320,13 +11467,13 @@ const _errs33 = errors;
 const _errs34 = errors;
 if(errors === _errs34){
 if(typeof data12 === "string"){
-if(!pattern63.test(data12)){
-validate120.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern75.test(data12)){
+validate132.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
 return false;
 }
 }
 else {
-validate120.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate132.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10350,24 +11497,24 @@ var valid0 = true;
 }
 }
 else {
-validate120.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate132.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate120.errors = vErrors;
+validate132.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsPreview_body = validate158;
-const schema272 = {"description":"Request body for previewing triggers.","type":"object","properties":{"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers"},"count":{"description":"Number of times.","type":"integer","minimum":1,"maximum":100,"default":10}},"required":["triggers"],"$id":"spec://export/AutomationsPreview_body"};
+export const AutomationsPreview_body = validate170;
+const schema303 = {"description":"Request body for previewing triggers.","type":"object","properties":{"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers"},"count":{"description":"Number of times.","type":"integer","minimum":1,"maximum":100,"default":10}},"required":["triggers"],"$id":"spec://export/AutomationsPreview_body"};
 
-function validate159(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate171(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 10){
-validate159.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
+validate171.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
 return false;
 }
 else {
@@ -10375,8 +11522,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate143(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate143.errors : vErrors.concat(validate143.errors);
+if(!(validate155(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate155.errors : vErrors.concat(validate155.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -10387,16 +11534,16 @@ break;
 }
 }
 else {
-validate159.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate171.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate159.errors = vErrors;
+validate171.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate158(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate170(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsPreview_body" */;
 let vErrors = null;
 let errors = 0;
@@ -10407,14 +11554,14 @@ data.count = 10;
 }
 let missing0;
 if((data.triggers === undefined) && (missing0 = "triggers")){
-validate158.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate170.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.triggers !== undefined){
 const _errs1 = errors;
-if(!(validate159(data.triggers, {instancePath:instancePath+"/triggers",parentData:data,parentDataProperty:"triggers",rootData}))){
-vErrors = vErrors === null ? validate159.errors : vErrors.concat(validate159.errors);
+if(!(validate171(data.triggers, {instancePath:instancePath+"/triggers",parentData:data,parentDataProperty:"triggers",rootData}))){
+vErrors = vErrors === null ? validate171.errors : vErrors.concat(validate171.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -10426,18 +11573,18 @@ if(valid0){
 let data1 = data.count;
 const _errs2 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-validate158.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate170.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs2){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 100 || isNaN(data1)){
-validate158.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
+validate170.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
 return false;
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-validate158.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate170.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -10448,29 +11595,29 @@ var valid0 = _errs2 === errors;
 }
 }
 else {
-validate158.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate170.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate158.errors = vErrors;
+validate170.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsUpdate_body = validate162;
-const schema274 = {"description":"Request body for changing an automation. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work; null for the default agent.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentType"},{"type":"null"}]},"projectId":{"description":"Project of the sessions; null for none.","anyOf":[{"$ref":"spec://protocol/#/$defs/ProjectId"},{"type":"null"}]},"prompt":{"description":"Prompt of each run. Replaces the steps of a workflow.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"All steps of a workflow. They replace the prompt.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession"},"triggers":{"description":"All triggers. Intervals restart.","$ref":"spec://protocol/#/$defs/AutomationTriggers"},"webhookSecret":{"description":"Secret of the webhook trigger.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes"},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport"},"maxCost":{"description":"Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`.","anyOf":[{"$ref":"spec://protocol/#/$defs/CreditAmount"},{"type":"null"}]}},"required":[],"$id":"spec://export/AutomationsUpdate_body"};
+export const AutomationsUpdate_body = validate174;
+const schema305 = {"description":"Request body for changing an automation. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work; null for the default agent.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentType"},{"type":"null"}]},"projectId":{"description":"Project of the sessions; null for none.","anyOf":[{"$ref":"spec://protocol/#/$defs/ProjectId"},{"type":"null"}]},"prompt":{"description":"Prompt of each run. Replaces the steps of a workflow.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"All steps of a workflow. They replace the prompt.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession"},"triggers":{"description":"All triggers. Intervals restart.","$ref":"spec://protocol/#/$defs/AutomationTriggers"},"webhookSecret":{"description":"Secret of the webhook trigger.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes"},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport"},"maxCost":{"description":"Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`.","anyOf":[{"$ref":"spec://protocol/#/$defs/CreditAmount"},{"type":"null"}]}},"required":[],"$id":"spec://export/AutomationsUpdate_body"};
 
-function validate163(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate175(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 20){
-validate163.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate175.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 if(data.length < 1){
-validate163.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate175.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -10478,8 +11625,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate122(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate122.errors : vErrors.concat(validate122.errors);
+if(!(validate134(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate134.errors : vErrors.concat(validate134.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -10491,22 +11638,22 @@ break;
 }
 }
 else {
-validate163.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate175.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate163.errors = vErrors;
+validate175.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate166(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate178(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 10){
-validate166.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
+validate178.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
 return false;
 }
 else {
@@ -10514,8 +11661,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate143(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate143.errors : vErrors.concat(validate143.errors);
+if(!(validate155(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate155.errors : vErrors.concat(validate155.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -10526,16 +11673,16 @@ break;
 }
 }
 else {
-validate166.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate178.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate166.errors = vErrors;
+validate178.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate162(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate174(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -10548,18 +11695,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate162.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate174.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate162.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate174.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate162.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate174.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10650,7 +11797,7 @@ else {
 vErrors.push(err5);
 }
 errors++;
-validate162.errors = vErrors;
+validate174.errors = vErrors;
 return false;
 }
 else {
@@ -10730,7 +11877,7 @@ else {
 vErrors.push(err9);
 }
 errors++;
-validate162.errors = vErrors;
+validate174.errors = vErrors;
 return false;
 }
 else {
@@ -10757,18 +11904,18 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data3 === "string"){
 if(data3.length > 100000 && func2(data3) > 100000){
-validate162.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate174.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate162.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate174.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate162.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate174.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10780,8 +11927,8 @@ var valid0 = true;
 if(valid0){
 if(data.steps !== undefined){
 const _errs21 = errors;
-if(!(validate163(data.steps, {instancePath:instancePath+"/steps",parentData:data,parentDataProperty:"steps",rootData}))){
-vErrors = vErrors === null ? validate163.errors : vErrors.concat(validate163.errors);
+if(!(validate175(data.steps, {instancePath:instancePath+"/steps",parentData:data,parentDataProperty:"steps",rootData}))){
+vErrors = vErrors === null ? validate175.errors : vErrors.concat(validate175.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs21 === errors;
@@ -10794,11 +11941,11 @@ if(data.session !== undefined){
 let data5 = data.session;
 const _errs22 = errors;
 if(typeof data5 !== "string"){
-validate162.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate174.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((data5 === "own") || (data5 === "new"))){
-validate162.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema248.enum},message:"must be equal to one of the allowed values"}];
+validate174.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema279.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs22 === errors;
@@ -10809,8 +11956,8 @@ var valid0 = true;
 if(valid0){
 if(data.triggers !== undefined){
 const _errs25 = errors;
-if(!(validate166(data.triggers, {instancePath:instancePath+"/triggers",parentData:data,parentDataProperty:"triggers",rootData}))){
-vErrors = vErrors === null ? validate166.errors : vErrors.concat(validate166.errors);
+if(!(validate178(data.triggers, {instancePath:instancePath+"/triggers",parentData:data,parentDataProperty:"triggers",rootData}))){
+vErrors = vErrors === null ? validate178.errors : vErrors.concat(validate178.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs25 === errors;
@@ -10826,18 +11973,18 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data7 === "string"){
 if(data7.length > 2000 && func2(data7) > 2000){
-validate162.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate174.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(data7.length < 1){
-validate162.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate174.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate162.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate174.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10851,11 +11998,11 @@ if(data.overlap !== undefined){
 let data8 = data.overlap;
 const _errs29 = errors;
 if(typeof data8 !== "string"){
-validate162.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate174.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data8 === "skip") || (data8 === "queue")) || (data8 === "allow"))){
-validate162.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema267.enum},message:"must be equal to one of the allowed values"}];
+validate174.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema298.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs29 === errors;
@@ -10868,11 +12015,11 @@ if(data.catchUp !== undefined){
 let data9 = data.catchUp;
 const _errs32 = errors;
 if(typeof data9 !== "string"){
-validate162.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate174.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data9 === "none") || (data9 === "one")) || (data9 === "all"))){
-validate162.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema268.enum},message:"must be equal to one of the allowed values"}];
+validate174.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema299.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs32 === errors;
@@ -10886,18 +12033,18 @@ let data10 = data.timeoutMinutes;
 const _errs35 = errors;
 const _errs36 = errors;
 if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-validate162.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate174.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs36){
 if((typeof data10 == "number") && (isFinite(data10))){
 if(data10 > 1440 || isNaN(data10)){
-validate162.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1440},message:"must be <= 1440"}];
+validate174.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1440},message:"must be <= 1440"}];
 return false;
 }
 else {
 if(data10 < 1 || isNaN(data10)){
-validate162.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate174.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -10913,11 +12060,11 @@ if(data.report !== undefined){
 let data11 = data.report;
 const _errs38 = errors;
 if(typeof data11 !== "string"){
-validate162.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate174.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data11 === "never") || (data11 === "always")) || (data11 === "findings"))){
-validate162.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema270.enum},message:"must be equal to one of the allowed values"}];
+validate174.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema301.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs38 === errors;
@@ -10935,7 +12082,7 @@ const _errs43 = errors;
 const _errs44 = errors;
 if(errors === _errs44){
 if(typeof data12 === "string"){
-if(!pattern63.test(data12)){
+if(!pattern75.test(data12)){
 const err10 = {instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""};
 if(vErrors === null){
 vErrors = [err10];
@@ -10983,7 +12130,7 @@ else {
 vErrors.push(err13);
 }
 errors++;
-validate162.errors = vErrors;
+validate174.errors = vErrors;
 return false;
 }
 else {
@@ -11016,18 +12163,18 @@ var valid0 = true;
 }
 }
 else {
-validate162.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate174.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate162.errors = vErrors;
+validate174.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationRunStepsDecide_body = validate169;
-const schema288 = {"description":"Request body for deciding a step.","type":"object","properties":{"approved":{"description":"Whether the run continues.","type":"boolean"},"comment":{"description":"Comment for the steps that follow.","type":"string","maxLength":10000,"default":""}},"required":["approved"],"$id":"spec://export/AutomationRunStepsDecide_body"};
+export const AutomationRunStepsDecide_body = validate181;
+const schema319 = {"description":"Request body for deciding a step.","type":"object","properties":{"approved":{"description":"Whether the run continues.","type":"boolean"},"comment":{"description":"Comment for the steps that follow.","type":"string","maxLength":10000,"default":""}},"required":["approved"],"$id":"spec://export/AutomationRunStepsDecide_body"};
 
-function validate169(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate181(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationRunStepsDecide_body" */;
 let vErrors = null;
 let errors = 0;
@@ -11038,14 +12185,14 @@ data.comment = "";
 }
 let missing0;
 if((data.approved === undefined) && (missing0 = "approved")){
-validate169.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate181.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.approved !== undefined){
 const _errs1 = errors;
 if(typeof data.approved !== "boolean"){
-validate169.errors = [{instancePath:instancePath+"/approved",schemaPath:"#/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate181.errors = [{instancePath:instancePath+"/approved",schemaPath:"#/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -11059,12 +12206,12 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(typeof data1 === "string"){
 if(data1.length > 10000 && func2(data1) > 10000){
-validate169.errors = [{instancePath:instancePath+"/comment",schemaPath:"#/properties/comment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
+validate181.errors = [{instancePath:instancePath+"/comment",schemaPath:"#/properties/comment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
 return false;
 }
 }
 else {
-validate169.errors = [{instancePath:instancePath+"/comment",schemaPath:"#/properties/comment/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate181.errors = [{instancePath:instancePath+"/comment",schemaPath:"#/properties/comment/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11073,19 +12220,19 @@ var valid0 = _errs3 === errors;
 }
 }
 else {
-validate169.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate181.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate169.errors = vErrors;
+validate181.errors = vErrors;
 return errors === 0;
 }
 
-export const ExportsCreate_body = validate170;
-const schema289 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"],"$id":"spec://export/ExportsCreate_body"};
-const schema290 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
+export const ExportsCreate_body = validate182;
+const schema320 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"],"$id":"spec://export/ExportsCreate_body"};
+const schema321 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
 
-function validate170(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate182(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ExportsCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -11093,7 +12240,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.what === undefined) && (missing0 = "what")){
-validate170.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate182.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11101,11 +12248,11 @@ if(data.what !== undefined){
 let data0 = data.what;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate170.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate182.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data0 === "tenant") || (data0 === "sessions")) || (data0 === "session"))){
-validate170.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema290.enum},message:"must be equal to one of the allowed values"}];
+validate182.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema321.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -11124,12 +12271,12 @@ func4(data1, data, "sessionId");
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
-validate170.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate182.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate170.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate182.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11142,18 +12289,18 @@ var valid0 = true;
 }
 }
 else {
-validate170.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate182.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate170.errors = vErrors;
+validate182.errors = vErrors;
 return errors === 0;
 }
 
-export const ImportsCreate_body = validate171;
-const schema292 = {"description":"Request body for an import.","type":"object","properties":{"fileId":{"description":"An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON.","$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether to check everything and change nothing.","type":"boolean","default":false},"copyExisting":{"description":"Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped.","type":"boolean","default":false},"agentType":{"description":"Agent that continues conversations of other products. By default that of sessions which are created without one.","$ref":"spec://protocol/#/$defs/AgentType"}},"required":["fileId"],"$id":"spec://export/ImportsCreate_body"};
+export const ImportsCreate_body = validate183;
+const schema323 = {"description":"Request body for an import.","type":"object","properties":{"fileId":{"description":"An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON.","$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether to check everything and change nothing.","type":"boolean","default":false},"copyExisting":{"description":"Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped.","type":"boolean","default":false},"agentType":{"description":"Agent that continues conversations of other products. By default that of sessions which are created without one.","$ref":"spec://protocol/#/$defs/AgentType"}},"required":["fileId"],"$id":"spec://export/ImportsCreate_body"};
 
-function validate171(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate183(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ImportsCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -11167,7 +12314,7 @@ data.copyExisting = false;
 }
 let missing0;
 if((data.fileId === undefined) && (missing0 = "fileId")){
-validate171.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate183.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11181,12 +12328,12 @@ func4(data0, data, "fileId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
-validate171.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate183.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate171.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate183.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11198,14 +12345,14 @@ var valid0 = true;
 if(valid0){
 const _errs4 = errors;
 if(typeof data.dryRun !== "boolean"){
-validate171.errors = [{instancePath:instancePath+"/dryRun",schemaPath:"#/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate183.errors = [{instancePath:instancePath+"/dryRun",schemaPath:"#/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs4 === errors;
 if(valid0){
 const _errs6 = errors;
 if(typeof data.copyExisting !== "boolean"){
-validate171.errors = [{instancePath:instancePath+"/copyExisting",schemaPath:"#/properties/copyExisting/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate183.errors = [{instancePath:instancePath+"/copyExisting",schemaPath:"#/properties/copyExisting/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -11217,24 +12364,24 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
-validate171.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate183.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 64 && func2(data3) > 64){
-validate171.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate183.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate171.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate183.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate171.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate183.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11249,20 +12396,18 @@ var valid0 = true;
 }
 }
 else {
-validate171.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate183.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate171.errors = vErrors;
+validate183.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubCreateIssue_body = validate172;
-const schema295 = {"description":"Request body for creating an issue.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""}},"required":["title"],"$id":"spec://export/GithubCreateIssue_body"};
-const schema296 = {"description":"Title of an issue or pull request.","type":"string","minLength":1,"maxLength":256};
-const schema297 = {"description":"Text in Markdown.","type":"string","maxLength":65536};
+export const GithubCreateIssue_body = validate184;
+const schema326 = {"description":"Request body for creating an issue.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""}},"required":["title"],"$id":"spec://export/GithubCreateIssue_body"};
 
-function validate172(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate184(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubCreateIssue_body" */;
 let vErrors = null;
 let errors = 0;
@@ -11273,7 +12418,7 @@ data.body = "";
 }
 let missing0;
 if((data.title === undefined) && (missing0 = "title")){
-validate172.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate184.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11284,18 +12429,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 256 && func2(data0) > 256){
-validate172.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate184.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate172.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate184.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate172.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate184.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11311,12 +12456,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 65536 && func2(data1) > 65536){
-validate172.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+validate184.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
 return false;
 }
 }
 else {
-validate172.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate184.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11325,18 +12470,18 @@ var valid0 = _errs4 === errors;
 }
 }
 else {
-validate172.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate184.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate172.errors = vErrors;
+validate184.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubComment_body = validate173;
-const schema298 = {"description":"Request body for commenting on an issue or pull request.","type":"object","properties":{"body":{"description":"Text in Markdown.","type":"string","maxLength":65536,"minLength":1}},"required":["body"],"$id":"spec://export/GithubComment_body"};
+export const GithubComment_body = validate185;
+const schema329 = {"description":"Request body for commenting on an issue or pull request.","type":"object","properties":{"body":{"description":"Text in Markdown.","type":"string","maxLength":65536,"minLength":1}},"required":["body"],"$id":"spec://export/GithubComment_body"};
 
-function validate173(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate185(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubComment_body" */;
 let vErrors = null;
 let errors = 0;
@@ -11344,7 +12489,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.body === undefined) && (missing0 = "body")){
-validate173.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate185.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11354,18 +12499,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 65536 && func2(data0) > 65536){
-validate173.errors = [{instancePath:instancePath+"/body",schemaPath:"#/properties/body/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+validate185.errors = [{instancePath:instancePath+"/body",schemaPath:"#/properties/body/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate173.errors = [{instancePath:instancePath+"/body",schemaPath:"#/properties/body/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate185.errors = [{instancePath:instancePath+"/body",schemaPath:"#/properties/body/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate173.errors = [{instancePath:instancePath+"/body",schemaPath:"#/properties/body/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate185.errors = [{instancePath:instancePath+"/body",schemaPath:"#/properties/body/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11373,18 +12518,18 @@ return false;
 }
 }
 else {
-validate173.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate185.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate173.errors = vErrors;
+validate185.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubCreatePullRequest_body = validate174;
-const schema299 = {"description":"Request body for creating a pull request from a branch that is at GitHub.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean","default":false}},"required":["title","head","base"],"$id":"spec://export/GithubCreatePullRequest_body"};
+export const GithubCreatePullRequest_body = validate186;
+const schema330 = {"description":"Request body for creating a pull request from a branch that is at GitHub.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean","default":false}},"required":["title","head","base"],"$id":"spec://export/GithubCreatePullRequest_body"};
 
-function validate174(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate186(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubCreatePullRequest_body" */;
 let vErrors = null;
 let errors = 0;
@@ -11398,7 +12543,7 @@ data.draft = false;
 }
 let missing0;
 if((((data.title === undefined) && (missing0 = "title")) || ((data.head === undefined) && (missing0 = "head"))) || ((data.base === undefined) && (missing0 = "base"))){
-validate174.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate186.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11409,18 +12554,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 256 && func2(data0) > 256){
-validate174.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate186.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate174.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate186.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate174.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate186.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11436,12 +12581,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 65536 && func2(data1) > 65536){
-validate174.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+validate186.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
 return false;
 }
 }
 else {
-validate174.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate186.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11454,24 +12599,24 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern4.test(data2)){
-validate174.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+validate186.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 250 && func2(data2) > 250){
-validate174.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+validate186.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate174.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate186.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate174.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate186.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11488,24 +12633,24 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
 if(!pattern4.test(data3)){
-validate174.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+validate186.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 250 && func2(data3) > 250){
-validate174.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+validate186.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate174.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate186.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate174.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate186.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11517,7 +12662,7 @@ var valid0 = true;
 if(valid0){
 const _errs13 = errors;
 if(typeof data.draft !== "boolean"){
-validate174.errors = [{instancePath:instancePath+"/draft",schemaPath:"#/properties/draft/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate186.errors = [{instancePath:instancePath+"/draft",schemaPath:"#/properties/draft/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs13 === errors;
@@ -11528,18 +12673,18 @@ var valid0 = _errs13 === errors;
 }
 }
 else {
-validate174.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate186.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate174.errors = vErrors;
+validate186.errors = vErrors;
 return errors === 0;
 }
 
-export const CheckoutsCreatePullRequest_body = validate175;
-const schema304 = {"description":"Request body for creating a pull request from the workspace of a session.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""},"base":{"description":"Branch that the changes are for. By default the one that the session began with.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean","default":false}},"required":["title"],"$id":"spec://export/CheckoutsCreatePullRequest_body"};
+export const CheckoutsCreatePullRequest_body = validate187;
+const schema335 = {"description":"Request body for creating a pull request from the workspace of a session.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""},"base":{"description":"Branch that the changes are for. By default the one that the session began with.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean","default":false}},"required":["title"],"$id":"spec://export/CheckoutsCreatePullRequest_body"};
 
-function validate175(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate187(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CheckoutsCreatePullRequest_body" */;
 let vErrors = null;
 let errors = 0;
@@ -11553,7 +12698,7 @@ data.draft = false;
 }
 let missing0;
 if((data.title === undefined) && (missing0 = "title")){
-validate175.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate187.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11564,18 +12709,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 256 && func2(data0) > 256){
-validate175.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate187.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate175.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate187.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate175.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate187.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11591,12 +12736,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 65536 && func2(data1) > 65536){
-validate175.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+validate187.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
 return false;
 }
 }
 else {
-validate175.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate187.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11609,24 +12754,24 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern4.test(data2)){
-validate175.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+validate187.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 250 && func2(data2) > 250){
-validate175.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+validate187.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate175.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate187.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate175.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate187.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11638,7 +12783,7 @@ var valid0 = true;
 if(valid0){
 const _errs10 = errors;
 if(typeof data.draft !== "boolean"){
-validate175.errors = [{instancePath:instancePath+"/draft",schemaPath:"#/properties/draft/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate187.errors = [{instancePath:instancePath+"/draft",schemaPath:"#/properties/draft/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs10 === errors;
@@ -11648,10 +12793,10 @@ var valid0 = _errs10 === errors;
 }
 }
 else {
-validate175.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate187.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate175.errors = vErrors;
+validate187.errors = vErrors;
 return errors === 0;
 }

@@ -6264,7 +6264,7 @@ return errors === 0;
 }
 
 export const JournalData = validate71;
-const schema115 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"description":"A member has created or replaced a personal credential.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"description":"A personal credential was deleted.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"description":"A member has started to sign in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"description":"A member has signed in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"description":"A member has signed out of an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
+const schema115 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"repository.created":{"description":"A repository was registered.","type":"object","properties":{},"required":[]},"repository.changed":{"description":"A repository was changed.","type":"object","properties":{},"required":[]},"repository.deleted":{"description":"A repository was deleted.","type":"object","properties":{},"required":[]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"description":"A member has created or replaced a personal credential.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"description":"A personal credential was deleted.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"description":"A member has started to sign in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"description":"A member has signed in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"description":"A member has signed out of an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","repository.created","repository.changed","repository.deleted","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
 const schema119 = {"description":"ID of a job, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const schema121 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
 const schema147 = {"description":"Category of a tool, for choosing an icon or applying a policy.","type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
@@ -7183,7 +7183,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate71.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -9142,33 +9142,78 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["mcp_server.changed"] !== undefined){
-let data102 = data["mcp_server.changed"];
+if(data["repository.created"] !== undefined){
+let data102 = data["repository.created"];
 const _errs218 = errors;
 if(errors === _errs218){
-if(data102 && typeof data102 == "object" && !Array.isArray(data102)){
+if(!(data102 && typeof data102 == "object" && !Array.isArray(data102))){
+validate71.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs218 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["repository.changed"] !== undefined){
+let data103 = data["repository.changed"];
+const _errs220 = errors;
+if(errors === _errs220){
+if(!(data103 && typeof data103 == "object" && !Array.isArray(data103))){
+validate71.errors = [{instancePath:instancePath+"/repository.changed",schemaPath:"#/properties/repository.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs220 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["repository.deleted"] !== undefined){
+let data104 = data["repository.deleted"];
+const _errs222 = errors;
+if(errors === _errs222){
+if(!(data104 && typeof data104 == "object" && !Array.isArray(data104))){
+validate71.errors = [{instancePath:instancePath+"/repository.deleted",schemaPath:"#/properties/repository.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs222 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["mcp_server.changed"] !== undefined){
+let data105 = data["mcp_server.changed"];
+const _errs224 = errors;
+if(errors === _errs224){
+if(data105 && typeof data105 == "object" && !Array.isArray(data105)){
 let missing23;
-if((data102.name === undefined) && (missing23 = "name")){
+if((data105.name === undefined) && (missing23 = "name")){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
 return false;
 }
 else {
-if(data102.name !== undefined){
-let data103 = data102.name;
-const _errs221 = errors;
-if(errors === _errs221){
-if(typeof data103 === "string"){
-if(data103.length > 64 && func2(data103) > 64){
+if(data105.name !== undefined){
+let data106 = data105.name;
+const _errs227 = errors;
+if(errors === _errs227){
+if(typeof data106 === "string"){
+if(data106.length > 64 && func2(data106) > 64){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data103.length < 1){
+if(data106.length < 1){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern67.test(data103)){
+if(!pattern67.test(data106)){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -9188,39 +9233,39 @@ validate71.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath
 return false;
 }
 }
-var valid0 = _errs218 === errors;
+var valid0 = _errs224 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data104 = data["mcp_server.deleted"];
-const _errs223 = errors;
-if(errors === _errs223){
-if(data104 && typeof data104 == "object" && !Array.isArray(data104)){
+let data107 = data["mcp_server.deleted"];
+const _errs229 = errors;
+if(errors === _errs229){
+if(data107 && typeof data107 == "object" && !Array.isArray(data107)){
 let missing24;
-if((data104.name === undefined) && (missing24 = "name")){
+if((data107.name === undefined) && (missing24 = "name")){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
 return false;
 }
 else {
-if(data104.name !== undefined){
-let data105 = data104.name;
-const _errs226 = errors;
-if(errors === _errs226){
-if(typeof data105 === "string"){
-if(data105.length > 64 && func2(data105) > 64){
+if(data107.name !== undefined){
+let data108 = data107.name;
+const _errs232 = errors;
+if(errors === _errs232){
+if(typeof data108 === "string"){
+if(data108.length > 64 && func2(data108) > 64){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data105.length < 1){
+if(data108.length < 1){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern67.test(data105)){
+if(!pattern67.test(data108)){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -9240,74 +9285,17 @@ validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath
 return false;
 }
 }
-var valid0 = _errs223 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.changed"] !== undefined){
-const _errs228 = errors;
-if(!(validate86(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs228 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs229 = errors;
-if(!(validate86(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs229 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.created"] !== undefined){
-let data108 = data["api_key.created"];
-const _errs230 = errors;
-if(errors === _errs230){
-if(!(data108 && typeof data108 == "object" && !Array.isArray(data108))){
-validate71.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs230 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data109 = data["api_key.changed"];
-const _errs232 = errors;
-if(errors === _errs232){
-if(!(data109 && typeof data109 == "object" && !Array.isArray(data109))){
-validate71.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs232 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data110 = data["api_key.rotated"];
+if(data["room.changed"] !== undefined){
 const _errs234 = errors;
-if(errors === _errs234){
-if(!(data110 && typeof data110 == "object" && !Array.isArray(data110))){
-validate71.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate86(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs234 === errors;
 }
@@ -9315,12 +9303,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data111 = data["api_key.deleted"];
+if(data["room.deleted"] !== undefined){
+const _errs235 = errors;
+if(!(validate86(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs235 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.created"] !== undefined){
+let data111 = data["api_key.created"];
 const _errs236 = errors;
 if(errors === _errs236){
 if(!(data111 && typeof data111 == "object" && !Array.isArray(data111))){
-validate71.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9330,12 +9330,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.created"] !== undefined){
-let data112 = data["role.created"];
+if(data["api_key.changed"] !== undefined){
+let data112 = data["api_key.changed"];
 const _errs238 = errors;
 if(errors === _errs238){
 if(!(data112 && typeof data112 == "object" && !Array.isArray(data112))){
-validate71.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9345,12 +9345,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.changed"] !== undefined){
-let data113 = data["role.changed"];
+if(data["api_key.rotated"] !== undefined){
+let data113 = data["api_key.rotated"];
 const _errs240 = errors;
 if(errors === _errs240){
 if(!(data113 && typeof data113 == "object" && !Array.isArray(data113))){
-validate71.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9360,12 +9360,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.deleted"] !== undefined){
-let data114 = data["role.deleted"];
+if(data["api_key.deleted"] !== undefined){
+let data114 = data["api_key.deleted"];
 const _errs242 = errors;
 if(errors === _errs242){
 if(!(data114 && typeof data114 == "object" && !Array.isArray(data114))){
-validate71.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9375,11 +9375,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.dead"] !== undefined){
+if(data["role.created"] !== undefined){
+let data115 = data["role.created"];
 const _errs244 = errors;
-if(!(validate102(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
-errors = vErrors.length;
+if(errors === _errs244){
+if(!(data115 && typeof data115 == "object" && !Array.isArray(data115))){
+validate71.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs244 === errors;
 }
@@ -9387,23 +9390,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs245 = errors;
-if(!(validate102(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs245 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.retried"] !== undefined){
+if(data["role.changed"] !== undefined){
+let data116 = data["role.changed"];
 const _errs246 = errors;
-if(!(validate102(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
-errors = vErrors.length;
+if(errors === _errs246){
+if(!(data116 && typeof data116 == "object" && !Array.isArray(data116))){
+validate71.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs246 === errors;
 }
@@ -9411,44 +9405,38 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data118 = data["sign_in_provider.created"];
-const _errs247 = errors;
-if(errors === _errs247){
-if(!(data118 && typeof data118 == "object" && !Array.isArray(data118))){
-validate71.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data["role.deleted"] !== undefined){
+let data117 = data["role.deleted"];
+const _errs248 = errors;
+if(errors === _errs248){
+if(!(data117 && typeof data117 == "object" && !Array.isArray(data117))){
+validate71.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs247 === errors;
+var valid0 = _errs248 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data119 = data["sign_in_provider.changed"];
-const _errs249 = errors;
-if(errors === _errs249){
-if(!(data119 && typeof data119 == "object" && !Array.isArray(data119))){
-validate71.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["job.dead"] !== undefined){
+const _errs250 = errors;
+if(!(validate102(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+errors = vErrors.length;
 }
-}
-var valid0 = _errs249 === errors;
+var valid0 = _errs250 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data120 = data["sign_in_provider.deleted"];
+if(data["job.cancelled"] !== undefined){
 const _errs251 = errors;
-if(errors === _errs251){
-if(!(data120 && typeof data120 == "object" && !Array.isArray(data120))){
-validate71.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate102(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs251 === errors;
 }
@@ -9456,11 +9444,26 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.changed"] !== undefined){
-const _errs253 = errors;
-if(!(validate86(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+if(data["job.retried"] !== undefined){
+const _errs252 = errors;
+if(!(validate102(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
 errors = vErrors.length;
+}
+var valid0 = _errs252 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.created"] !== undefined){
+let data121 = data["sign_in_provider.created"];
+const _errs253 = errors;
+if(errors === _errs253){
+if(!(data121 && typeof data121 == "object" && !Array.isArray(data121))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs253 === errors;
 }
@@ -9468,41 +9471,83 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["sign_in_provider.changed"] !== undefined){
+let data122 = data["sign_in_provider.changed"];
+const _errs255 = errors;
+if(errors === _errs255){
+if(!(data122 && typeof data122 == "object" && !Array.isArray(data122))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs255 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data123 = data["sign_in_provider.deleted"];
+const _errs257 = errors;
+if(errors === _errs257){
+if(!(data123 && typeof data123 == "object" && !Array.isArray(data123))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs257 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs259 = errors;
+if(!(validate86(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs259 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.deleted"] !== undefined){
-const _errs254 = errors;
+const _errs260 = errors;
 if(!(validate86(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
 vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs254 === errors;
+var valid0 = _errs260 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data123 = data["credential.key_rotated"];
-const _errs255 = errors;
-if(errors === _errs255){
-if(data123 && typeof data123 == "object" && !Array.isArray(data123)){
+let data126 = data["credential.key_rotated"];
+const _errs261 = errors;
+if(errors === _errs261){
+if(data126 && typeof data126 == "object" && !Array.isArray(data126)){
 let missing25;
-if(((data123.keyId === undefined) && (missing25 = "keyId")) || ((data123.count === undefined) && (missing25 = "count"))){
+if(((data126.keyId === undefined) && (missing25 = "keyId")) || ((data126.count === undefined) && (missing25 = "count"))){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
 return false;
 }
 else {
-if(data123.keyId !== undefined){
-let data124 = data123.keyId;
-const _errs257 = errors;
-const _errs258 = errors;
-if(errors === _errs258){
-if(typeof data124 === "string"){
-if(data124.length > 64 && func2(data124) > 64){
+if(data126.keyId !== undefined){
+let data127 = data126.keyId;
+const _errs263 = errors;
+const _errs264 = errors;
+if(errors === _errs264){
+if(typeof data127 === "string"){
+if(data127.length > 64 && func2(data127) > 64){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data124.length < 1){
+if(data127.length < 1){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -9513,29 +9558,29 @@ validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",
 return false;
 }
 }
-var valid61 = _errs257 === errors;
+var valid61 = _errs263 === errors;
 }
 else {
 var valid61 = true;
 }
 if(valid61){
-if(data123.count !== undefined){
-let data125 = data123.count;
-const _errs260 = errors;
-const _errs261 = errors;
-if(!(((typeof data125 == "number") && (!(data125 % 1) && !isNaN(data125))) && (isFinite(data125)))){
+if(data126.count !== undefined){
+let data128 = data126.count;
+const _errs266 = errors;
+const _errs267 = errors;
+if(!(((typeof data128 == "number") && (!(data128 % 1) && !isNaN(data128))) && (isFinite(data128)))){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs261){
-if((typeof data125 == "number") && (isFinite(data125))){
-if(data125 < 0 || isNaN(data125)){
+if(errors === _errs267){
+if((typeof data128 == "number") && (isFinite(data128))){
+if(data128 < 0 || isNaN(data128)){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid61 = _errs260 === errors;
+var valid61 = _errs266 === errors;
 }
 else {
 var valid61 = true;
@@ -9548,39 +9593,39 @@ validate71.errors = [{instancePath:instancePath+"/credential.key_rotated",schema
 return false;
 }
 }
-var valid0 = _errs255 === errors;
+var valid0 = _errs261 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data126 = data["personal_credential.changed"];
-const _errs263 = errors;
-if(errors === _errs263){
-if(data126 && typeof data126 == "object" && !Array.isArray(data126)){
+let data129 = data["personal_credential.changed"];
+const _errs269 = errors;
+if(errors === _errs269){
+if(data129 && typeof data129 == "object" && !Array.isArray(data129)){
 let missing26;
-if((data126.name === undefined) && (missing26 = "name")){
+if((data129.name === undefined) && (missing26 = "name")){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
 return false;
 }
 else {
-if(data126.name !== undefined){
-let data127 = data126.name;
-const _errs266 = errors;
-if(errors === _errs266){
-if(typeof data127 === "string"){
-if(data127.length > 100 && func2(data127) > 100){
+if(data129.name !== undefined){
+let data130 = data129.name;
+const _errs272 = errors;
+if(errors === _errs272){
+if(typeof data130 === "string"){
+if(data130.length > 100 && func2(data130) > 100){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data127.length < 1){
+if(data130.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data127)){
+if(!pattern25.test(data130)){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -9600,39 +9645,39 @@ validate71.errors = [{instancePath:instancePath+"/personal_credential.changed",s
 return false;
 }
 }
-var valid0 = _errs263 === errors;
+var valid0 = _errs269 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data128 = data["personal_credential.deleted"];
-const _errs268 = errors;
-if(errors === _errs268){
-if(data128 && typeof data128 == "object" && !Array.isArray(data128)){
+let data131 = data["personal_credential.deleted"];
+const _errs274 = errors;
+if(errors === _errs274){
+if(data131 && typeof data131 == "object" && !Array.isArray(data131)){
 let missing27;
-if((data128.name === undefined) && (missing27 = "name")){
+if((data131.name === undefined) && (missing27 = "name")){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
 return false;
 }
 else {
-if(data128.name !== undefined){
-let data129 = data128.name;
-const _errs271 = errors;
-if(errors === _errs271){
-if(typeof data129 === "string"){
-if(data129.length > 100 && func2(data129) > 100){
+if(data131.name !== undefined){
+let data132 = data131.name;
+const _errs277 = errors;
+if(errors === _errs277){
+if(typeof data132 === "string"){
+if(data132.length > 100 && func2(data132) > 100){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data129.length < 1){
+if(data132.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data129)){
+if(!pattern25.test(data132)){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -9652,39 +9697,39 @@ validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted",s
 return false;
 }
 }
-var valid0 = _errs268 === errors;
+var valid0 = _errs274 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data130 = data["personal_sign_in.started"];
-const _errs273 = errors;
-if(errors === _errs273){
-if(data130 && typeof data130 == "object" && !Array.isArray(data130)){
+let data133 = data["personal_sign_in.started"];
+const _errs279 = errors;
+if(errors === _errs279){
+if(data133 && typeof data133 == "object" && !Array.isArray(data133)){
 let missing28;
-if((data130.agentType === undefined) && (missing28 = "agentType")){
+if((data133.agentType === undefined) && (missing28 = "agentType")){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
 return false;
 }
 else {
-if(data130.agentType !== undefined){
-let data131 = data130.agentType;
-const _errs276 = errors;
-if(errors === _errs276){
-if(typeof data131 === "string"){
-if(data131.length > 64 && func2(data131) > 64){
+if(data133.agentType !== undefined){
+let data134 = data133.agentType;
+const _errs282 = errors;
+if(errors === _errs282){
+if(typeof data134 === "string"){
+if(data134.length > 64 && func2(data134) > 64){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data131.length < 1){
+if(data134.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern1.test(data131)){
+if(!pattern1.test(data134)){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -9704,39 +9749,39 @@ validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started",sche
 return false;
 }
 }
-var valid0 = _errs273 === errors;
+var valid0 = _errs279 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data132 = data["personal_sign_in.created"];
-const _errs278 = errors;
-if(errors === _errs278){
-if(data132 && typeof data132 == "object" && !Array.isArray(data132)){
+let data135 = data["personal_sign_in.created"];
+const _errs284 = errors;
+if(errors === _errs284){
+if(data135 && typeof data135 == "object" && !Array.isArray(data135)){
 let missing29;
-if((data132.agentType === undefined) && (missing29 = "agentType")){
+if((data135.agentType === undefined) && (missing29 = "agentType")){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
 return false;
 }
 else {
-if(data132.agentType !== undefined){
-let data133 = data132.agentType;
-const _errs281 = errors;
-if(errors === _errs281){
-if(typeof data133 === "string"){
-if(data133.length > 64 && func2(data133) > 64){
+if(data135.agentType !== undefined){
+let data136 = data135.agentType;
+const _errs287 = errors;
+if(errors === _errs287){
+if(typeof data136 === "string"){
+if(data136.length > 64 && func2(data136) > 64){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data133.length < 1){
+if(data136.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern1.test(data133)){
+if(!pattern1.test(data136)){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -9756,39 +9801,39 @@ validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created",sche
 return false;
 }
 }
-var valid0 = _errs278 === errors;
+var valid0 = _errs284 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data134 = data["personal_sign_in.deleted"];
-const _errs283 = errors;
-if(errors === _errs283){
-if(data134 && typeof data134 == "object" && !Array.isArray(data134)){
+let data137 = data["personal_sign_in.deleted"];
+const _errs289 = errors;
+if(errors === _errs289){
+if(data137 && typeof data137 == "object" && !Array.isArray(data137)){
 let missing30;
-if((data134.agentType === undefined) && (missing30 = "agentType")){
+if((data137.agentType === undefined) && (missing30 = "agentType")){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
 return false;
 }
 else {
-if(data134.agentType !== undefined){
-let data135 = data134.agentType;
-const _errs286 = errors;
-if(errors === _errs286){
-if(typeof data135 === "string"){
-if(data135.length > 64 && func2(data135) > 64){
+if(data137.agentType !== undefined){
+let data138 = data137.agentType;
+const _errs292 = errors;
+if(errors === _errs292){
+if(typeof data138 === "string"){
+if(data138.length > 64 && func2(data138) > 64){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data135.length < 1){
+if(data138.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern1.test(data135)){
+if(!pattern1.test(data138)){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -9808,62 +9853,20 @@ validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",sche
 return false;
 }
 }
-var valid0 = _errs283 === errors;
+var valid0 = _errs289 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.connected"] !== undefined){
-let data136 = data["integration.connected"];
-const _errs288 = errors;
-if(errors === _errs288){
-if(!(data136 && typeof data136 == "object" && !Array.isArray(data136))){
+let data139 = data["integration.connected"];
+const _errs294 = errors;
+if(errors === _errs294){
+if(!(data139 && typeof data139 == "object" && !Array.isArray(data139))){
 validate71.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs288 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.changed"] !== undefined){
-let data137 = data["integration.changed"];
-const _errs290 = errors;
-if(errors === _errs290){
-if(!(data137 && typeof data137 == "object" && !Array.isArray(data137))){
-validate71.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs290 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data138 = data["integration.disconnected"];
-const _errs292 = errors;
-if(errors === _errs292){
-if(!(data138 && typeof data138 == "object" && !Array.isArray(data138))){
-validate71.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs292 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["issue.created"] !== undefined){
-const _errs294 = errors;
-if(!(validate108(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs294 === errors;
 }
@@ -9871,23 +9874,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs295 = errors;
-if(!(validate108(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs295 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["pull_request.created"] !== undefined){
+if(data["integration.changed"] !== undefined){
+let data140 = data["integration.changed"];
 const _errs296 = errors;
-if(!(validate108(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
-vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
-errors = vErrors.length;
+if(errors === _errs296){
+if(!(data140 && typeof data140 == "object" && !Array.isArray(data140))){
+validate71.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs296 === errors;
 }
@@ -9895,44 +9889,38 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.created"] !== undefined){
-let data142 = data["webhook.created"];
-const _errs297 = errors;
-if(errors === _errs297){
-if(!(data142 && typeof data142 == "object" && !Array.isArray(data142))){
-validate71.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data["integration.disconnected"] !== undefined){
+let data141 = data["integration.disconnected"];
+const _errs298 = errors;
+if(errors === _errs298){
+if(!(data141 && typeof data141 == "object" && !Array.isArray(data141))){
+validate71.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs297 === errors;
+var valid0 = _errs298 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data143 = data["webhook.changed"];
-const _errs299 = errors;
-if(errors === _errs299){
-if(!(data143 && typeof data143 == "object" && !Array.isArray(data143))){
-validate71.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["issue.created"] !== undefined){
+const _errs300 = errors;
+if(!(validate108(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
+errors = vErrors.length;
 }
-}
-var valid0 = _errs299 === errors;
+var valid0 = _errs300 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data144 = data["webhook.rotated"];
+if(data["comment.created"] !== undefined){
 const _errs301 = errors;
-if(errors === _errs301){
-if(!(data144 && typeof data144 == "object" && !Array.isArray(data144))){
-validate71.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate108(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs301 === errors;
 }
@@ -9940,46 +9928,103 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.disabled"] !== undefined){
-let data145 = data["webhook.disabled"];
+if(data["pull_request.created"] !== undefined){
+const _errs302 = errors;
+if(!(validate108(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs302 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.created"] !== undefined){
+let data145 = data["webhook.created"];
 const _errs303 = errors;
 if(errors === _errs303){
-if(data145 && typeof data145 == "object" && !Array.isArray(data145)){
+if(!(data145 && typeof data145 == "object" && !Array.isArray(data145))){
+validate71.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs303 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.changed"] !== undefined){
+let data146 = data["webhook.changed"];
+const _errs305 = errors;
+if(errors === _errs305){
+if(!(data146 && typeof data146 == "object" && !Array.isArray(data146))){
+validate71.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs305 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.rotated"] !== undefined){
+let data147 = data["webhook.rotated"];
+const _errs307 = errors;
+if(errors === _errs307){
+if(!(data147 && typeof data147 == "object" && !Array.isArray(data147))){
+validate71.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs307 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.disabled"] !== undefined){
+let data148 = data["webhook.disabled"];
+const _errs309 = errors;
+if(errors === _errs309){
+if(data148 && typeof data148 == "object" && !Array.isArray(data148)){
 let missing31;
-if(((data145.reason === undefined) && (missing31 = "reason")) || ((data145.owner === undefined) && (missing31 = "owner"))){
+if(((data148.reason === undefined) && (missing31 = "reason")) || ((data148.owner === undefined) && (missing31 = "owner"))){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
 return false;
 }
 else {
-if(data145.reason !== undefined){
-let data146 = data145.reason;
-const _errs305 = errors;
-if(typeof data146 !== "string"){
+if(data148.reason !== undefined){
+let data149 = data148.reason;
+const _errs311 = errors;
+if(typeof data149 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data146 === "gone") || (data146 === "failing"))){
+if(!((data149 === "gone") || (data149 === "failing"))){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema115.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid74 = _errs305 === errors;
+var valid74 = _errs311 === errors;
 }
 else {
 var valid74 = true;
 }
 if(valid74){
-if(data145.owner !== undefined){
-let data147 = data145.owner;
-const _errs307 = errors;
-const _errs308 = errors;
-if(errors === _errs308){
-if(typeof data147 === "string"){
-if(data147.length > 255 && func2(data147) > 255){
+if(data148.owner !== undefined){
+let data150 = data148.owner;
+const _errs313 = errors;
+const _errs314 = errors;
+if(errors === _errs314){
+if(typeof data150 === "string"){
+if(data150.length > 255 && func2(data150) > 255){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data147.length < 1){
+if(data150.length < 1){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -9990,7 +10035,7 @@ validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schema
 return false;
 }
 }
-var valid74 = _errs307 === errors;
+var valid74 = _errs313 === errors;
 }
 else {
 var valid74 = true;
@@ -10003,59 +10048,59 @@ validate71.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs303 === errors;
+var valid0 = _errs309 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data148 = data["webhook.tested"];
-const _errs310 = errors;
-if(errors === _errs310){
-if(!(data148 && typeof data148 == "object" && !Array.isArray(data148))){
+let data151 = data["webhook.tested"];
+const _errs316 = errors;
+if(errors === _errs316){
+if(!(data151 && typeof data151 == "object" && !Array.isArray(data151))){
 validate71.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs310 === errors;
+var valid0 = _errs316 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data149 = data["webhook.deleted"];
-const _errs312 = errors;
-if(errors === _errs312){
-if(!(data149 && typeof data149 == "object" && !Array.isArray(data149))){
+let data152 = data["webhook.deleted"];
+const _errs318 = errors;
+if(errors === _errs318){
+if(!(data152 && typeof data152 == "object" && !Array.isArray(data152))){
 validate71.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs312 === errors;
+var valid0 = _errs318 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data150 = data["credits.granted"];
-const _errs314 = errors;
-if(errors === _errs314){
-if(data150 && typeof data150 == "object" && !Array.isArray(data150)){
+let data153 = data["credits.granted"];
+const _errs320 = errors;
+if(errors === _errs320){
+if(data153 && typeof data153 == "object" && !Array.isArray(data153)){
 let missing32;
-if((data150.amount === undefined) && (missing32 = "amount")){
+if((data153.amount === undefined) && (missing32 = "amount")){
 validate71.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
 return false;
 }
 else {
-if(data150.amount !== undefined){
-let data151 = data150.amount;
-const _errs317 = errors;
-if(errors === _errs317){
-if(typeof data151 === "string"){
-if(!pattern4.test(data151)){
+if(data153.amount !== undefined){
+let data154 = data153.amount;
+const _errs323 = errors;
+if(errors === _errs323){
+if(typeof data154 === "string"){
+if(!pattern4.test(data154)){
 validate71.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -10073,45 +10118,45 @@ validate71.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs314 === errors;
+var valid0 = _errs320 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data152 = data["budget.changed"];
-const _errs319 = errors;
-if(errors === _errs319){
-if(!(data152 && typeof data152 == "object" && !Array.isArray(data152))){
+let data155 = data["budget.changed"];
+const _errs325 = errors;
+if(errors === _errs325){
+if(!(data155 && typeof data155 == "object" && !Array.isArray(data155))){
 validate71.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs319 === errors;
+var valid0 = _errs325 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data153 = data["budget.exceeded"];
-const _errs321 = errors;
-if(errors === _errs321){
-if(data153 && typeof data153 == "object" && !Array.isArray(data153)){
+let data156 = data["budget.exceeded"];
+const _errs327 = errors;
+if(errors === _errs327){
+if(data156 && typeof data156 == "object" && !Array.isArray(data156)){
 let missing33;
-if((data153.period === undefined) && (missing33 = "period")){
+if((data156.period === undefined) && (missing33 = "period")){
 validate71.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
 return false;
 }
 else {
-if(data153.period !== undefined){
-let data154 = data153.period;
-if(typeof data154 !== "string"){
+if(data156.period !== undefined){
+let data157 = data156.period;
+if(typeof data157 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data154 === "day") || (data154 === "month"))){
+if(!((data157 === "day") || (data157 === "month"))){
 validate71.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema115.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
@@ -10123,63 +10168,18 @@ validate71.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs321 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.created"] !== undefined){
-let data155 = data["automation.created"];
-const _errs325 = errors;
-if(errors === _errs325){
-if(!(data155 && typeof data155 == "object" && !Array.isArray(data155))){
-validate71.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs325 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.changed"] !== undefined){
-let data156 = data["automation.changed"];
-const _errs327 = errors;
-if(errors === _errs327){
-if(!(data156 && typeof data156 == "object" && !Array.isArray(data156))){
-validate71.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs327 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.paused"] !== undefined){
-let data157 = data["automation.paused"];
-const _errs329 = errors;
-if(errors === _errs329){
-if(!(data157 && typeof data157 == "object" && !Array.isArray(data157))){
-validate71.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs329 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.resumed"] !== undefined){
-let data158 = data["automation.resumed"];
+if(data["automation.created"] !== undefined){
+let data158 = data["automation.created"];
 const _errs331 = errors;
 if(errors === _errs331){
 if(!(data158 && typeof data158 == "object" && !Array.isArray(data158))){
-validate71.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10189,12 +10189,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.deleted"] !== undefined){
-let data159 = data["automation.deleted"];
+if(data["automation.changed"] !== undefined){
+let data159 = data["automation.changed"];
 const _errs333 = errors;
 if(errors === _errs333){
 if(!(data159 && typeof data159 == "object" && !Array.isArray(data159))){
-validate71.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10204,27 +10204,72 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.created"] !== undefined){
-let data160 = data["automation_run.created"];
+if(data["automation.paused"] !== undefined){
+let data160 = data["automation.paused"];
 const _errs335 = errors;
 if(errors === _errs335){
-if(data160 && typeof data160 == "object" && !Array.isArray(data160)){
+if(!(data160 && typeof data160 == "object" && !Array.isArray(data160))){
+validate71.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs335 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.resumed"] !== undefined){
+let data161 = data["automation.resumed"];
+const _errs337 = errors;
+if(errors === _errs337){
+if(!(data161 && typeof data161 == "object" && !Array.isArray(data161))){
+validate71.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs337 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.deleted"] !== undefined){
+let data162 = data["automation.deleted"];
+const _errs339 = errors;
+if(errors === _errs339){
+if(!(data162 && typeof data162 == "object" && !Array.isArray(data162))){
+validate71.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs339 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.created"] !== undefined){
+let data163 = data["automation_run.created"];
+const _errs341 = errors;
+if(errors === _errs341){
+if(data163 && typeof data163 == "object" && !Array.isArray(data163)){
 let missing34;
-if(((data160.runId === undefined) && (missing34 = "runId")) || ((data160.cause === undefined) && (missing34 = "cause"))){
+if(((data163.runId === undefined) && (missing34 = "runId")) || ((data163.cause === undefined) && (missing34 = "cause"))){
 validate71.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
 return false;
 }
 else {
-if(data160.runId !== undefined){
-let data161 = data160.runId;
-const _errs337 = errors;
-const _errs338 = errors;
-if(typeof data161 === "string"){
-func3(data161, data160, "runId");
+if(data163.runId !== undefined){
+let data164 = data163.runId;
+const _errs343 = errors;
+const _errs344 = errors;
+if(typeof data164 === "string"){
+func3(data164, data163, "runId");
 }
-if(errors === _errs338){
-if(typeof data161 === "string"){
-if(!pattern0.test(data161)){
+if(errors === _errs344){
+if(typeof data164 === "string"){
+if(!pattern0.test(data164)){
 validate71.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10234,24 +10279,24 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.created/runId",
 return false;
 }
 }
-var valid79 = _errs337 === errors;
+var valid79 = _errs343 === errors;
 }
 else {
 var valid79 = true;
 }
 if(valid79){
-if(data160.cause !== undefined){
-let data162 = data160.cause;
-const _errs340 = errors;
-if(typeof data162 !== "string"){
+if(data163.cause !== undefined){
+let data165 = data163.cause;
+const _errs346 = errors;
+if(typeof data165 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data162 === "schedule") || (data162 === "interval")) || (data162 === "event")) || (data162 === "webhook")) || (data162 === "user"))){
+if(!(((((data165 === "schedule") || (data165 === "interval")) || (data165 === "event")) || (data165 === "webhook")) || (data165 === "user"))){
 validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema188.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid79 = _errs340 === errors;
+var valid79 = _errs346 === errors;
 }
 else {
 var valid79 = true;
@@ -10264,57 +10309,57 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.created",schema
 return false;
 }
 }
-var valid0 = _errs335 === errors;
+var valid0 = _errs341 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.started"] !== undefined){
-const _errs343 = errors;
+const _errs349 = errors;
 if(!(validate112(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs343 === errors;
+var valid0 = _errs349 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.waiting"] !== undefined){
-const _errs344 = errors;
+const _errs350 = errors;
 if(!(validate112(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs344 === errors;
+var valid0 = _errs350 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.decided"] !== undefined){
-let data165 = data["automation_run.decided"];
-const _errs345 = errors;
-if(errors === _errs345){
-if(data165 && typeof data165 == "object" && !Array.isArray(data165)){
+let data168 = data["automation_run.decided"];
+const _errs351 = errors;
+if(errors === _errs351){
+if(data168 && typeof data168 == "object" && !Array.isArray(data168)){
 let missing35;
-if(((data165.runId === undefined) && (missing35 = "runId")) || ((data165.approved === undefined) && (missing35 = "approved"))){
+if(((data168.runId === undefined) && (missing35 = "runId")) || ((data168.approved === undefined) && (missing35 = "approved"))){
 validate71.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
 return false;
 }
 else {
-if(data165.runId !== undefined){
-let data166 = data165.runId;
-const _errs347 = errors;
-const _errs348 = errors;
-if(typeof data166 === "string"){
-func3(data166, data165, "runId");
+if(data168.runId !== undefined){
+let data169 = data168.runId;
+const _errs353 = errors;
+const _errs354 = errors;
+if(typeof data169 === "string"){
+func3(data169, data168, "runId");
 }
-if(errors === _errs348){
-if(typeof data166 === "string"){
-if(!pattern0.test(data166)){
+if(errors === _errs354){
+if(typeof data169 === "string"){
+if(!pattern0.test(data169)){
 validate71.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10324,19 +10369,19 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.decided/runId",
 return false;
 }
 }
-var valid82 = _errs347 === errors;
+var valid82 = _errs353 === errors;
 }
 else {
 var valid82 = true;
 }
 if(valid82){
-if(data165.approved !== undefined){
-const _errs350 = errors;
-if(typeof data165.approved !== "boolean"){
+if(data168.approved !== undefined){
+const _errs356 = errors;
+if(typeof data168.approved !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid82 = _errs350 === errors;
+var valid82 = _errs356 === errors;
 }
 else {
 var valid82 = true;
@@ -10349,45 +10394,45 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.decided",schema
 return false;
 }
 }
-var valid0 = _errs345 === errors;
+var valid0 = _errs351 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs352 = errors;
+const _errs358 = errors;
 if(!(validate112(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs352 === errors;
+var valid0 = _errs358 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data169 = data["automation_run.failed"];
-const _errs353 = errors;
-if(errors === _errs353){
-if(data169 && typeof data169 == "object" && !Array.isArray(data169)){
+let data172 = data["automation_run.failed"];
+const _errs359 = errors;
+if(errors === _errs359){
+if(data172 && typeof data172 == "object" && !Array.isArray(data172)){
 let missing36;
-if(((data169.runId === undefined) && (missing36 = "runId")) || ((data169.code === undefined) && (missing36 = "code"))){
+if(((data172.runId === undefined) && (missing36 = "runId")) || ((data172.code === undefined) && (missing36 = "code"))){
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
 return false;
 }
 else {
-if(data169.runId !== undefined){
-let data170 = data169.runId;
-const _errs355 = errors;
-const _errs356 = errors;
-if(typeof data170 === "string"){
-func3(data170, data169, "runId");
+if(data172.runId !== undefined){
+let data173 = data172.runId;
+const _errs361 = errors;
+const _errs362 = errors;
+if(typeof data173 === "string"){
+func3(data173, data172, "runId");
 }
-if(errors === _errs356){
-if(typeof data170 === "string"){
-if(!pattern0.test(data170)){
+if(errors === _errs362){
+if(typeof data173 === "string"){
+if(!pattern0.test(data173)){
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10397,24 +10442,24 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.failed/runId",s
 return false;
 }
 }
-var valid84 = _errs355 === errors;
+var valid84 = _errs361 === errors;
 }
 else {
 var valid84 = true;
 }
 if(valid84){
-if(data169.code !== undefined){
-let data171 = data169.code;
-const _errs358 = errors;
-if(typeof data171 !== "string"){
+if(data172.code !== undefined){
+let data174 = data172.code;
+const _errs364 = errors;
+if(typeof data174 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data171 === "INVALID_JSON") || (data171 === "INVALID_MESSAGE")) || (data171 === "INVALID_REQUEST")) || (data171 === "METHOD_NOT_FOUND")) || (data171 === "REQUEST_CANCELLED")) || (data171 === "MESSAGE_TOO_LARGE")) || (data171 === "UNAUTHENTICATED")) || (data171 === "AUTH_FAILED")) || (data171 === "AUTH_TIMEOUT")) || (data171 === "AUTH_RATE_LIMITED")) || (data171 === "FORBIDDEN")) || (data171 === "STEP_UP_REQUIRED")) || (data171 === "RATE_LIMITED")) || (data171 === "PROTOCOL_VERSION_MISMATCH")) || (data171 === "SESSION_NOT_FOUND")) || (data171 === "SESSION_ARCHIVED")) || (data171 === "INVALID_STATE")) || (data171 === "TURN_IN_PROGRESS")) || (data171 === "NO_ACTIVE_TURN")) || (data171 === "QUESTION_NOT_FOUND")) || (data171 === "FILE_NOT_FOUND")) || (data171 === "ITERATION_NOT_FOUND")) || (data171 === "PATH_OUTSIDE_WORKSPACE")) || (data171 === "FILE_TOO_LARGE")) || (data171 === "RANGE_NOT_SATISFIABLE")) || (data171 === "QUOTA_EXCEEDED")) || (data171 === "UNSUPPORTED_MEDIA_TYPE")) || (data171 === "OBJECTS_UNAVAILABLE")) || (data171 === "QUEUE_FULL")) || (data171 === "TURN_NOT_QUEUED")) || (data171 === "AGENT_NOT_FOUND")) || (data171 === "AGENT_UNAVAILABLE")) || (data171 === "AGENT_FAILED")) || (data171 === "UPSTREAM_TIMEOUT")) || (data171 === "GATEWAY_RESTARTED")) || (data171 === "INSUFFICIENT_CREDITS")) || (data171 === "BUDGET_EXCEEDED")) || (data171 === "ROOM_NOT_FOUND")) || (data171 === "ROOM_EXISTS")) || (data171 === "ROOM_FULL")) || (data171 === "JOIN_DENIED")) || (data171 === "EVENT_NOT_ALLOWED")) || (data171 === "VALIDATION_FAILED")) || (data171 === "MEMBER_NOT_FOUND")) || (data171 === "LAST_OWNER")) || (data171 === "TENANT_SUSPENDED")) || (data171 === "TENANT_ARCHIVED")) || (data171 === "NOT_FOUND")) || (data171 === "CONFLICT")) || (data171 === "VERSION_CONFLICT")) || (data171 === "PRECONDITION_FAILED")) || (data171 === "INTEGRATION_NOT_CONNECTED")) || (data171 === "INTEGRATION_REFUSED")) || (data171 === "INTEGRATION_UNAVAILABLE")) || (data171 === "CONFIG_UNAVAILABLE")) || (data171 === "COMPACTED")) || (data171 === "SLOW_CONSUMER")) || (data171 === "SHUTTING_DOWN")) || (data171 === "OWNER_UNAVAILABLE")) || (data171 === "OUTCOME_UNKNOWN")) || (data171 === "INTERNAL"))){
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data174 === "INVALID_JSON") || (data174 === "INVALID_MESSAGE")) || (data174 === "INVALID_REQUEST")) || (data174 === "METHOD_NOT_FOUND")) || (data174 === "REQUEST_CANCELLED")) || (data174 === "MESSAGE_TOO_LARGE")) || (data174 === "UNAUTHENTICATED")) || (data174 === "AUTH_FAILED")) || (data174 === "AUTH_TIMEOUT")) || (data174 === "AUTH_RATE_LIMITED")) || (data174 === "FORBIDDEN")) || (data174 === "STEP_UP_REQUIRED")) || (data174 === "RATE_LIMITED")) || (data174 === "PROTOCOL_VERSION_MISMATCH")) || (data174 === "SESSION_NOT_FOUND")) || (data174 === "SESSION_ARCHIVED")) || (data174 === "INVALID_STATE")) || (data174 === "TURN_IN_PROGRESS")) || (data174 === "NO_ACTIVE_TURN")) || (data174 === "QUESTION_NOT_FOUND")) || (data174 === "FILE_NOT_FOUND")) || (data174 === "ITERATION_NOT_FOUND")) || (data174 === "PATH_OUTSIDE_WORKSPACE")) || (data174 === "FILE_TOO_LARGE")) || (data174 === "RANGE_NOT_SATISFIABLE")) || (data174 === "QUOTA_EXCEEDED")) || (data174 === "UNSUPPORTED_MEDIA_TYPE")) || (data174 === "OBJECTS_UNAVAILABLE")) || (data174 === "QUEUE_FULL")) || (data174 === "TURN_NOT_QUEUED")) || (data174 === "AGENT_NOT_FOUND")) || (data174 === "AGENT_UNAVAILABLE")) || (data174 === "AGENT_FAILED")) || (data174 === "UPSTREAM_TIMEOUT")) || (data174 === "GATEWAY_RESTARTED")) || (data174 === "INSUFFICIENT_CREDITS")) || (data174 === "BUDGET_EXCEEDED")) || (data174 === "ROOM_NOT_FOUND")) || (data174 === "ROOM_EXISTS")) || (data174 === "ROOM_FULL")) || (data174 === "JOIN_DENIED")) || (data174 === "EVENT_NOT_ALLOWED")) || (data174 === "VALIDATION_FAILED")) || (data174 === "MEMBER_NOT_FOUND")) || (data174 === "LAST_OWNER")) || (data174 === "TENANT_SUSPENDED")) || (data174 === "TENANT_ARCHIVED")) || (data174 === "NOT_FOUND")) || (data174 === "CONFLICT")) || (data174 === "VERSION_CONFLICT")) || (data174 === "PRECONDITION_FAILED")) || (data174 === "INTEGRATION_NOT_CONNECTED")) || (data174 === "INTEGRATION_REFUSED")) || (data174 === "INTEGRATION_UNAVAILABLE")) || (data174 === "CONFIG_UNAVAILABLE")) || (data174 === "COMPACTED")) || (data174 === "SLOW_CONSUMER")) || (data174 === "SHUTTING_DOWN")) || (data174 === "OWNER_UNAVAILABLE")) || (data174 === "OUTCOME_UNKNOWN")) || (data174 === "INTERNAL"))){
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid84 = _errs358 === errors;
+var valid84 = _errs364 === errors;
 }
 else {
 var valid84 = true;
@@ -10427,84 +10472,84 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.failed",schemaP
 return false;
 }
 }
-var valid0 = _errs353 === errors;
+var valid0 = _errs359 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs361 = errors;
+const _errs367 = errors;
 if(!(validate112(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs361 === errors;
+var valid0 = _errs367 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.created"] !== undefined){
-const _errs362 = errors;
+const _errs368 = errors;
 if(!(validate117(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
 vErrors = vErrors === null ? validate117.errors : vErrors.concat(validate117.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs362 === errors;
+var valid0 = _errs368 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.completed"] !== undefined){
-const _errs363 = errors;
+const _errs369 = errors;
 if(!(validate119(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
 vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs363 === errors;
+var valid0 = _errs369 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.failed"] !== undefined){
-let data175 = data["export.failed"];
-const _errs364 = errors;
-if(errors === _errs364){
-if(!(data175 && typeof data175 == "object" && !Array.isArray(data175))){
+let data178 = data["export.failed"];
+const _errs370 = errors;
+if(errors === _errs370){
+if(!(data178 && typeof data178 == "object" && !Array.isArray(data178))){
 validate71.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs364 === errors;
+var valid0 = _errs370 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.created"] !== undefined){
-let data176 = data["import.created"];
-const _errs366 = errors;
-if(errors === _errs366){
-if(data176 && typeof data176 == "object" && !Array.isArray(data176)){
+let data179 = data["import.created"];
+const _errs372 = errors;
+if(errors === _errs372){
+if(data179 && typeof data179 == "object" && !Array.isArray(data179)){
 let missing37;
-if(((data176.fileId === undefined) && (missing37 = "fileId")) || ((data176.dryRun === undefined) && (missing37 = "dryRun"))){
+if(((data179.fileId === undefined) && (missing37 = "fileId")) || ((data179.dryRun === undefined) && (missing37 = "dryRun"))){
 validate71.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
 return false;
 }
 else {
-if(data176.fileId !== undefined){
-let data177 = data176.fileId;
-const _errs368 = errors;
-const _errs369 = errors;
-if(typeof data177 === "string"){
-func3(data177, data176, "fileId");
+if(data179.fileId !== undefined){
+let data180 = data179.fileId;
+const _errs374 = errors;
+const _errs375 = errors;
+if(typeof data180 === "string"){
+func3(data180, data179, "fileId");
 }
-if(errors === _errs369){
-if(typeof data177 === "string"){
-if(!pattern0.test(data177)){
+if(errors === _errs375){
+if(typeof data180 === "string"){
+if(!pattern0.test(data180)){
 validate71.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10514,19 +10559,19 @@ validate71.errors = [{instancePath:instancePath+"/import.created/fileId",schemaP
 return false;
 }
 }
-var valid87 = _errs368 === errors;
+var valid87 = _errs374 === errors;
 }
 else {
 var valid87 = true;
 }
 if(valid87){
-if(data176.dryRun !== undefined){
-const _errs371 = errors;
-if(typeof data176.dryRun !== "boolean"){
+if(data179.dryRun !== undefined){
+const _errs377 = errors;
+if(typeof data179.dryRun !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid87 = _errs371 === errors;
+var valid87 = _errs377 === errors;
 }
 else {
 var valid87 = true;
@@ -10539,37 +10584,40 @@ validate71.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/
 return false;
 }
 }
-var valid0 = _errs366 === errors;
+var valid0 = _errs372 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs373 = errors;
+const _errs379 = errors;
 if(!(validate119(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs373 === errors;
+var valid0 = _errs379 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data180 = data["import.failed"];
-const _errs374 = errors;
-if(errors === _errs374){
-if(!(data180 && typeof data180 == "object" && !Array.isArray(data180))){
+let data183 = data["import.failed"];
+const _errs380 = errors;
+if(errors === _errs380){
+if(!(data183 && typeof data183 == "object" && !Array.isArray(data183))){
 validate71.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs374 === errors;
+var valid0 = _errs380 === errors;
 }
 else {
 var valid0 = true;
+}
+}
+}
 }
 }
 }

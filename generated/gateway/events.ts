@@ -13,7 +13,11 @@ import type {
   Authenticated,
   AutomationRun,
   ChangeQueuedTurn,
+  CheckpointCreated,
+  CheckpointFailed,
   CommandsUpdated,
+  CommitCreated,
+  CommitDelivered,
   Connected,
   ContextRestored,
   CreateSession,
@@ -49,6 +53,10 @@ import type {
   Ping,
   PlanUpdated,
   Pong,
+  ProcessExited,
+  ProcessOutput,
+  ProcessStarted,
+  PullRequestUpdated,
   QuestionAnswered,
   QuestionRequested,
   QueueUpdated,
@@ -204,6 +212,14 @@ export type AnyServerEvent =
   | FileChanged
   | FileRestored
   | FilesSkipped
+  | CheckpointCreated
+  | CheckpointFailed
+  | CommitCreated
+  | CommitDelivered
+  | PullRequestUpdated
+  | ProcessStarted
+  | ProcessOutput
+  | ProcessExited
   | AgentRetrying
   | AgentStarting
   | ContextRestored
@@ -268,6 +284,14 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "file_changed",
   "file_restored",
   "files_skipped",
+  "checkpoint.created",
+  "checkpoint.failed",
+  "commit.created",
+  "commit.delivered",
+  "pull_request.updated",
+  "process.started",
+  "process.output",
+  "process.exited",
   "agent.retrying",
   "agent.starting",
   "context.restored",

@@ -97,6 +97,12 @@ export const LIMITS = {
   cloneTimeout: 300000,
   /** Maximum size of a cloned repository with its history. In bytes. */
   cloneBytes: 2147483648,
+  /** Maximum size of a file that a checkpoint stores, unless the file is staged or committed. In bytes. */
+  checkpointFileBytes: 104857600,
+  /** Maximum size of the new content of a checkpoint, compressed. In bytes. */
+  checkpointBytes: 2147483648,
+  /** Time for taking a checkpoint. In ms. */
+  checkpointTimeout: 120000,
   /** Time within which an agent must start. The agent catalogue can override it with `startMs`. In ms. */
   agentStartTimeout: 120000,
   /** Time within which the sign-in of an agent must be completed. In ms. */

@@ -28,7 +28,9 @@ import type {
   AutomationPatch,
   AutomationRunId,
   Budget,
+  Changes,
   Checkout,
+  CommitReceipt,
   ContentHash,
   Count,
   Credential,
@@ -38,6 +40,7 @@ import type {
   CreditGrant,
   Cursor,
   Day,
+  DeliveryReceipt,
   Device,
   DeviceId,
   DevicePage,
@@ -48,6 +51,7 @@ import type {
   Export,
   ExportPage,
   FileContents,
+  FileDiff,
   FileId,
   FileIterationPage,
   FileLink,
@@ -55,11 +59,13 @@ import type {
   FileUsage,
   FileVersion,
   FlagSet,
+  FolderPage,
   Fork,
   GatewayClaimPage,
   GatewayId,
   GatewayPage,
   GatewayStatus,
+  GitObjectId,
   GithubBranchPage,
   GithubComment,
   GithubCommentPage,
@@ -106,7 +112,9 @@ import type {
   NewAnswer,
   NewApiKey,
   NewAutomation,
+  NewCommit,
   NewCredential,
+  NewDelivery,
   NewDevice,
   NewExport,
   NewFileLink,
@@ -119,6 +127,8 @@ import type {
   NewInvitation,
   NewKeyRotation,
   NewProject,
+  NewPush,
+  NewRepository,
   NewRole,
   NewRoom,
   NewRoomEvent,
@@ -140,17 +150,25 @@ import type {
   ProjectId,
   ProjectPage,
   ProjectPatch,
+  PullRequestProposal,
+  PushReceipt,
   QueuedTurnPatch,
   ReachableChannels,
   Readiness,
   RecordedRun,
   RecordedRunPage,
+  Repository,
+  RepositoryBranchPage,
+  RepositoryId,
   RepositoryName,
   RepositoryOwner,
+  RepositoryPage,
+  RepositoryPatch,
   ResumableUpload,
   ResumableUploadPage,
   RetriedJobs,
   Rewind,
+  RewindPreview,
   RoleDefinition,
   RoleDefinitionPage,
   RoleName,
@@ -170,6 +188,7 @@ import type {
   SessionId,
   SessionPage,
   SessionPatch,
+  SessionPullRequest,
   Settings,
   SettingsPatch,
   SignInProvider,
@@ -587,6 +606,178 @@ export interface SessionFilesKeptInput {
 }
 
 export type SessionFilesKeptResult = { status: 200; contentType: "application/octet-stream"; body: ByteStream };
+
+export interface SessionRewindsPreviewInput {
+  sessionId: SessionId;
+  /** First turn to rewind. */
+  turnId: TurnId;
+}
+
+export type SessionRewindsPreviewResult = { status: 200; body: RewindPreview };
+
+export interface RepositoriesListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type RepositoriesListResult = { status: 200; body: RepositoryPage };
+
+export interface RepositoriesCreateInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: NewRepository;
+}
+
+export type RepositoriesCreateResult = { status: 201; body: Repository; headers: { location: string; etag: string } };
+
+export interface RepositoriesReadInput {
+  repositoryId: RepositoryId;
+}
+
+export type RepositoriesReadResult = { status: 200; body: Repository; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
+export interface RepositoriesUpdateInput {
+  repositoryId: RepositoryId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+  body: RepositoryPatch;
+}
+
+export type RepositoriesUpdateResult = { status: 200; body: Repository; headers: { etag: string } };
+
+export interface RepositoriesDeleteInput {
+  repositoryId: RepositoryId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+}
+
+export type RepositoriesDeleteResult = { status: 204 };
+
+export interface RepositoriesBranchesInput {
+  repositoryId: RepositoryId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type RepositoriesBranchesResult = { status: 200; body: RepositoryBranchPage };
+
+export interface FoldersListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+  /** Absolute path of the folder whose folders are listed. Without it, the tenant's roots are listed: none if it may register no folders. */
+  path?: string;
+}
+
+export type FoldersListResult = { status: 200; body: FolderPage };
+
+export interface SessionChangesListInput {
+  sessionId: SessionId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+  /**
+   * What the files are compared with.
+   * - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
+   * - `uncommitted`: HEAD.
+   * - `turn`: the start of the turn `turnId` is compared with its end.
+   */
+  scope: "branch" | "uncommitted" | "turn";
+  /** The turn. Required for the scope `turn`, and rejected for others. */
+  turnId?: TurnId;
+}
+
+export type SessionChangesListResult = { status: 200; body: Changes };
+
+export interface SessionChangesDiffInput {
+  sessionId: SessionId;
+  /** Tree before the changes. */
+  from: GitObjectId;
+  /** Tree with the changes. */
+  to: GitObjectId;
+  /** Path of the file. */
+  path: string;
+  /** Earlier path of a renamed file. */
+  oldPath?: string;
+}
+
+export type SessionChangesDiffResult = { status: 200; body: FileDiff };
+
+export interface SessionChangesPatchInput {
+  sessionId: SessionId;
+  /** Tree before the changes. */
+  from: GitObjectId;
+  /** Tree with the changes. */
+  to: GitObjectId;
+}
+
+export type SessionChangesPatchResult = { status: 200; contentType: "application/octet-stream"; body: ByteStream };
+
+export interface SessionCommitsCreateInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: NewCommit;
+}
+
+export type SessionCommitsCreateResult = { status: 200; body: CommitReceipt };
+
+export interface SessionCommitsDeliverInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: WithDefaults<NewDelivery, "how">;
+}
+
+export type SessionCommitsDeliverResult = { status: 200; body: DeliveryReceipt };
+
+export interface SessionPullRequestsPushInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: NewPush;
+}
+
+export type SessionPullRequestsPushResult = { status: 200; body: PushReceipt };
+
+export interface SessionPullRequestsReadInput {
+  sessionId: SessionId;
+}
+
+export type SessionPullRequestsReadResult = { status: 200; body: SessionPullRequest };
+
+export interface SessionPullRequestsProposeInput {
+  sessionId: SessionId;
+  body: PullRequestProposal;
+}
+
+export type SessionPullRequestsProposeResult = { status: 200; body: SessionPullRequest };
 
 export interface FilesListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -2544,6 +2735,85 @@ export interface SessionFilesOperations<Call> {
   readonly kept: (input: SessionFilesKeptInput, call: Call) => Promise<SessionFilesKeptResult>;
 }
 
+export interface SessionRewindsOperations<Call> {
+  /** Returns what a rewind would delete and restore. Changes no file. Fails like the rewind itself. */
+  readonly preview: (input: SessionRewindsPreviewInput, call: Call) => Promise<SessionRewindsPreviewResult>;
+}
+
+export interface RepositoriesOperations<Call> {
+  /** Lists the tenant's repositories, newest first. */
+  readonly list: (input: RepositoriesListInput, call: Call) => Promise<RepositoriesListResult>;
+
+  /**
+   * Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
+   * `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
+   * registered already.
+   */
+  readonly create: (input: RepositoriesCreateInput, call: Call) => Promise<RepositoriesCreateResult>;
+
+  /** Returns a repository. */
+  readonly read: (input: RepositoriesReadInput, call: Call) => Promise<RepositoriesReadResult>;
+
+  /** Updates a repository. Omitted fields stay unchanged. */
+  readonly update: (input: RepositoriesUpdateInput, call: Call) => Promise<RepositoriesUpdateResult>;
+
+  /**
+   * Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
+   * or deliver.
+   */
+  readonly delete: (input: RepositoriesDeleteInput, call: Call) => Promise<RepositoriesDeleteResult>;
+
+  /** Lists the branches of a repository. Fails with `INVALID_STATE` until it is mirrored. */
+  readonly branches: (input: RepositoriesBranchesInput, call: Call) => Promise<RepositoriesBranchesResult>;
+}
+
+export interface FoldersOperations<Call> {
+  /** Lists folders on the gateway's machine, from which the tenant may register repositories. */
+  readonly list: (input: FoldersListInput, call: Call) => Promise<FoldersListResult>;
+}
+
+export interface SessionChangesOperations<Call> {
+  /** Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first. */
+  readonly list: (input: SessionChangesListInput, call: Call) => Promise<SessionChangesListResult>;
+
+  /** Returns the difference of one file. */
+  readonly diff: (input: SessionChangesDiffInput, call: Call) => Promise<SessionChangesDiffResult>;
+
+  /** Downloads the difference as a patch for `git apply`, with binary files. */
+  readonly patch: (input: SessionChangesPatchInput, call: Call) => Promise<SessionChangesPatchResult>;
+}
+
+export interface SessionCommitsOperations<Call> {
+  /**
+   * Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with `CONFLICT` if
+   * the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it.
+   */
+  readonly create: (input: SessionCommitsCreateInput, call: Call) => Promise<SessionCommitsCreateResult>;
+
+  /**
+   * Brings a commit into the folder of the session's repository. No hook of the folder runs. Fails with `CONFLICT`, and changes nothing, if
+   * work in the folder would be lost; the details name the files. Fails with `INVALID_STATE` if the repository is no folder.
+   */
+  readonly deliver: (input: SessionCommitsDeliverInput, call: Call) => Promise<SessionCommitsDeliverResult>;
+}
+
+export interface SessionPullRequestsOperations<Call> {
+  /**
+   * Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
+   * contain. The detail for `/replaces` then names the commit by which the caller can confirm that they are replaced.
+   */
+  readonly push: (input: SessionPullRequestsPushInput, call: Call) => Promise<SessionPullRequestsPushResult>;
+
+  /** Returns the session's pull request with its current checks. Fails with `NOT_FOUND` if it has none. */
+  readonly read: (input: SessionPullRequestsReadInput, call: Call) => Promise<SessionPullRequestsReadResult>;
+
+  /**
+   * Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
+   * `INVALID_STATE` if the repository has no pull requests.
+   */
+  readonly propose: (input: SessionPullRequestsProposeInput, call: Call) => Promise<SessionPullRequestsProposeResult>;
+}
+
 export interface FilesOperations<Call> {
   /** Lists the tenant's uploaded files, newest first. */
   readonly list: (input: FilesListInput, call: Call) => Promise<FilesListResult>;
@@ -3392,6 +3662,12 @@ export interface Operations<Call> {
   readonly sessionQueue: SessionQueueOperations<Call>;
   readonly sessionSettings: SessionSettingsOperations<Call>;
   readonly sessionFiles: SessionFilesOperations<Call>;
+  readonly sessionRewinds: SessionRewindsOperations<Call>;
+  readonly repositories: RepositoriesOperations<Call>;
+  readonly folders: FoldersOperations<Call>;
+  readonly sessionChanges: SessionChangesOperations<Call>;
+  readonly sessionCommits: SessionCommitsOperations<Call>;
+  readonly sessionPullRequests: SessionPullRequestsOperations<Call>;
   readonly files: FilesOperations<Call>;
   readonly fileLinks: FileLinksOperations<Call>;
   readonly uploads: UploadsOperations<Call>;

@@ -37,6 +37,8 @@ export const SCALARS = {
   ConfigKeyPrefix: { pattern: "^[^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*(?:[\\ud800-\\udbff][\\udc00-\\udfff][^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*)*$", maxLength: 512, maxBytes: 512 },
   /** SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits. */
   ContentHash: { pattern: "^[0-9a-f]{64}$" },
+  /** Pattern of files, written like a line of `.gitignore`. */
+  CopyFilePattern: { minLength: 1, maxLength: 500 },
   /** Name of a credential, and of the environment variable by which agents receive it. */
   CredentialName: { pattern: "^[A-Za-z_][A-Za-z0-9_]*$", minLength: 1, maxLength: 100 },
   /** Positive amount of credits, exact to a millionth. */
@@ -70,6 +72,8 @@ export const SCALARS = {
   FlagName: { pattern: "^[a-z][a-z0-9._-]{0,63}$" },
   /** ID of a gateway. Each start of its process has a new one. */
   GatewayId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
+  /** Full hash of a commit or tree. */
+  GitObjectId: { pattern: "^[0-9a-f]{40}$" },
   /** Name of a branch or tag. */
   GitReference: { pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$", minLength: 1, maxLength: 250 },
   /** Name of an account at GitHub. */
@@ -109,6 +113,8 @@ export const SCALARS = {
   OptionId: { minLength: 1, maxLength: 128 },
   /** Text value of an agent's option. */
   OptionValue: { maxLength: 4096 },
+  /** ID of a process that the gateway runs for a session. */
+  ProcessId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Project ID, assigned by the gateway. */
   ProjectId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Display name of a project. */
@@ -122,10 +128,14 @@ export const SCALARS = {
   PromptTemplate: { minLength: 1, maxLength: 100000 },
   /** Correlation ID chosen by the client. */
   Ref: { minLength: 1, maxLength: 64 },
+  /** ID of a registered repository, assigned by the gateway. */
+  RepositoryId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Name of a repository at GitHub. */
   RepositoryName: { pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$", minLength: 1, maxLength: 100 },
   /** Owner of a repository at GitHub: a user or an organization. */
   RepositoryOwner: { pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$", minLength: 1, maxLength: 100 },
+  /** Display name of a repository. */
+  RepositoryTitle: { minLength: 1, maxLength: 200 },
   /** ID of a question or permission request from an agent. Unique within the session. */
   RequestId: { minLength: 1, maxLength: 128 },
   /** Name of a role: a predefined one, such as `member`, or a custom one. */
@@ -154,6 +164,8 @@ export const SCALARS = {
   SessionId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Display name of a session. */
   SessionName: { minLength: 1, maxLength: 200 },
+  /** Command for the shell. */
+  SetupCommand: { minLength: 1, maxLength: 4000 },
   /** Name of a single sign-on provider, chosen by the caller. Part of its redirect URL. */
   SignInProviderName: { pattern: "^[a-z][a-z0-9_-]*$", minLength: 1, maxLength: 64 },
   /** ID of a skill, assigned by the gateway. */

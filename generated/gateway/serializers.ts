@@ -10,6 +10,7 @@ import type {
   ActiveTurn,
   ActivityPage,
   ActivitySynced,
+  AffectedFiles,
   Agent,
   AgentAccount,
   AgentCheck,
@@ -41,10 +42,19 @@ import type {
   AutomationStep,
   AutomationTrigger,
   Budget,
+  ChangeTotals,
+  ChangedFile,
   ChangedTurn,
+  Changes,
   Checkout,
+  CheckpointCreated,
+  CheckpointFailed,
   ClaimCount,
   CommandsUpdated,
+  CommitCreated,
+  CommitDelivered,
+  CommitReceipt,
+  CommitSummary,
   ConfigBatchResult,
   ConfigDeleted,
   ConfigItem,
@@ -61,10 +71,12 @@ import type {
   CredentialPage,
   CreditBalance,
   CreditGrant,
+  DeliveryReceipt,
   DependencyCheck,
   Device,
   DevicePage,
   DiffBlock,
+  DiffHunk,
   DurableEvent,
   EnabledFlags,
   Error,
@@ -80,6 +92,7 @@ import type {
   FileChanged,
   FileContent,
   FileContents,
+  FileDiff,
   FileEntry,
   FileHistory,
   FileIteration,
@@ -94,6 +107,8 @@ import type {
   Flag,
   FlagSet,
   FlagsChanged,
+  Folder,
+  FolderPage,
   GatewayClaim,
   GatewayClaimPage,
   GatewayPage,
@@ -164,9 +179,15 @@ import type {
   Pong,
   Preferences,
   ProblemDetails,
+  ProcessExited,
+  ProcessOutput,
+  ProcessStarted,
   Project,
   ProjectPage,
+  PullRequestCheck,
+  PullRequestUpdated,
   PurgeProgress,
+  PushReceipt,
   QuestionAnswered,
   QuestionOption,
   QuestionRequested,
@@ -178,10 +199,15 @@ import type {
   RecordedRun,
   RecordedRunPage,
   RecordedStep,
+  Repository,
+  RepositoryBranch,
+  RepositoryBranchPage,
+  RepositoryPage,
   RepositoryReference,
   ResumableUpload,
   ResumableUploadPage,
   RetriedJobs,
+  RewindPreview,
   RoleDefinition,
   RoleDefinitionPage,
   Room,
@@ -226,8 +252,10 @@ import type {
   SessionOption,
   SessionOptionChoice,
   SessionPage,
+  SessionPullRequest,
   SessionRepository,
   SessionRewound,
+  SessionSource,
   SessionState,
   SessionSynced,
   SessionUnarchived,
@@ -244,6 +272,7 @@ import type {
   SkillContent,
   SkillFile,
   SkillPage,
+  SkippedPath,
   SpendingLimit,
   SpendingLimits,
   StateSnapshot,
@@ -545,6 +574,9 @@ export function serializeSession(value: Session): string {
   let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"agentType\":" + JSON.stringify(value.agentType) + ",\"status\":\"" + value.status + "\",\"projectId\":" + (value.projectId === null ? "null" : `"${value.projectId}"`) + ",\"metadata\":" + (JSON.stringify(value.metadata) ?? "null") + ",\"archived\":" + value.archived + ",\"createdAt\":\"" + value.createdAt + "\",\"updatedAt\":\"" + value.updatedAt + "\",\"lastSeq\":" + jsonNumber(value.lastSeq) + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"usage\":" + serializeSessionUsage(value.usage);
   if (value.cwd !== undefined) json += ",\"cwd\":" + JSON.stringify(value.cwd);
   if (value.repository !== undefined) json += ",\"repository\":" + serializeSessionRepository(value.repository);
+  if (value.source !== undefined) json += ",\"source\":" + serializeSessionSource(value.source);
+  if (value.changes !== undefined) json += ",\"changes\":" + serializeChangeTotals(value.changes);
+  if (value.pullRequest !== undefined) json += ",\"pullRequest\":" + serializeSessionPullRequest(value.pullRequest);
   if (value.isPersonal !== undefined) json += ",\"isPersonal\":" + value.isPersonal;
   return json + "}";
 }
@@ -603,6 +635,73 @@ export function serializeFileContents(value: FileContents): string {
 
 export function serializeFileIterationPage(value: FileIterationPage): string {
   return "{\"items\":" + `[${value.items.map(serializeFileIteration).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeRewindPreview(value: RewindPreview): string {
+  let json = "{\"deleted\":" + serializeAffectedFiles(value.deleted) + ",\"restored\":" + serializeAffectedFiles(value.restored) + ",\"left\":" + serializeAffectedFiles(value.left) + ",\"commits\":" + `[${value.commits.map(serializeCommitSummary).join(",")}]` + ",\"deliveredCommits\":" + (JSON.stringify(value.deliveredCommits) ?? "null");
+  if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
+  return json + "}";
+}
+
+export function serializeRepositoryPage(value: RepositoryPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeRepository).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeRepository(value: Repository): string {
+  let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"location\":" + JSON.stringify(value.location) + ",\"state\":\"" + value.state + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\"";
+  if (value.credential !== undefined) json += ",\"credential\":" + JSON.stringify(value.credential);
+  if (value.setupCommand !== undefined) json += ",\"setupCommand\":" + JSON.stringify(value.setupCommand);
+  if (value.copyFiles !== undefined) json += ",\"copyFiles\":" + (JSON.stringify(value.copyFiles) ?? "null");
+  if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  if (value.defaultBranch !== undefined) json += ",\"defaultBranch\":" + JSON.stringify(value.defaultBranch);
+  if (value.uncommittedFiles !== undefined) json += ",\"uncommittedFiles\":" + jsonNumber(value.uncommittedFiles);
+  return json + "}";
+}
+
+export function serializeRepositoryBranchPage(value: RepositoryBranchPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeRepositoryBranch).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeFolderPage(value: FolderPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeFolder).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeChanges(value: Changes): string {
+  let json = "{\"items\":" + `[${value.items.map(serializeChangedFile).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"totals\":" + serializeChangeTotals(value.totals) + ",\"checkpoint\":" + JSON.stringify(value.checkpoint) + ",\"head\":" + (value.head === null ? "null" : JSON.stringify(value.head)) + ",\"hasUncommitted\":" + value.hasUncommitted + ",\"commits\":" + `[${value.commits.map(serializeCommitSummary).join(",")}]`;
+  if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
+  if (value.skipped !== undefined) json += ",\"skipped\":" + `[${value.skipped.map(serializeSkippedPath).join(",")}]`;
+  if (value.warning !== undefined) json += ",\"warning\":" + JSON.stringify(value.warning);
+  return json + "}";
+}
+
+export function serializeFileDiff(value: FileDiff): string {
+  let json = "{\"hunks\":" + `[${value.hunks.map(serializeDiffHunk).join(",")}]` + ",\"binary\":" + value.binary;
+  if (value.tooLarge !== undefined) json += ",\"tooLarge\":" + value.tooLarge;
+  if (value.oldContent !== undefined) json += ",\"oldContent\":" + JSON.stringify(value.oldContent);
+  if (value.newContent !== undefined) json += ",\"newContent\":" + JSON.stringify(value.newContent);
+  return json + "}";
+}
+
+export function serializeCommitReceipt(value: CommitReceipt): string {
+  let json = "{\"commit\":" + JSON.stringify(value.commit) + ",\"tree\":" + JSON.stringify(value.tree);
+  if (value.expectedTree !== undefined) json += ",\"expectedTree\":" + JSON.stringify(value.expectedTree);
+  return json + "}";
+}
+
+export function serializeDeliveryReceipt(value: DeliveryReceipt): string {
+  let json = "{\"how\":\"" + value.how + "\"";
+  if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
+  if (value.commit !== undefined) json += ",\"commit\":" + JSON.stringify(value.commit);
+  return json + "}";
+}
+
+export function serializePushReceipt(value: PushReceipt): string {
+  return "{\"commit\":" + JSON.stringify(value.commit) + ",\"branch\":" + JSON.stringify(value.branch) + "}";
+}
+
+export function serializeSessionPullRequest(value: SessionPullRequest): string {
+  return "{\"number\":" + jsonNumber(value.number) + ",\"url\":" + JSON.stringify(value.url) + ",\"title\":" + JSON.stringify(value.title) + ",\"state\":\"" + value.state + "\",\"draft\":" + value.draft + ",\"head\":" + JSON.stringify(value.head) + ",\"base\":" + JSON.stringify(value.base) + ",\"commit\":" + JSON.stringify(value.commit) + ",\"checks\":" + `[${value.checks.map(serializePullRequestCheck).join(",")}]` + "}";
 }
 
 export function serializeUploadedFilePage(value: UploadedFilePage): string {
@@ -1280,6 +1379,10 @@ export function serializeFileBaseline(value: FileBaseline): string {
   return "{\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + "}";
 }
 
+export function serializeSkippedPath(value: SkippedPath): string {
+  return "{\"path\":" + JSON.stringify(value.path) + ",\"reason\":\"" + value.reason + "\"}";
+}
+
 export function serializeServerInfo(value: ServerInfo): string {
   return "{\"name\":" + JSON.stringify(value.name) + ",\"version\":" + JSON.stringify(value.version) + "}";
 }
@@ -1382,6 +1485,52 @@ export function serializeSessionRepository(value: SessionRepository): string {
   let json = "{\"owner\":" + JSON.stringify(value.owner) + ",\"name\":" + JSON.stringify(value.name) + ",\"ref\":" + JSON.stringify(value.ref) + ",\"state\":\"" + value.state + "\"";
   if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  return json + "}";
+}
+
+export function serializeSessionSource(value: SessionSource): string {
+  let json = "{\"repositoryId\":\"" + value.repositoryId + "\",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"name\":" + JSON.stringify(value.name) + ",\"ref\":" + JSON.stringify(value.ref) + ",\"branch\":" + JSON.stringify(value.branch) + ",\"includeUncommitted\":" + value.includeUncommitted + ",\"state\":\"" + value.state + "\"";
+  if (value.progress !== undefined) json += ",\"progress\":" + jsonNumber(value.progress);
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  return json + "}";
+}
+
+export function serializeChangeTotals(value: ChangeTotals): string {
+  return "{\"files\":" + jsonNumber(value.files) + ",\"additions\":" + jsonNumber(value.additions) + ",\"deletions\":" + jsonNumber(value.deletions) + "}";
+}
+
+export function serializeAffectedFiles(value: AffectedFiles): string {
+  return "{\"count\":" + jsonNumber(value.count) + ",\"paths\":" + (JSON.stringify(value.paths) ?? "null") + "}";
+}
+
+export function serializeCommitSummary(value: CommitSummary): string {
+  return "{\"commit\":" + JSON.stringify(value.commit) + ",\"subject\":" + JSON.stringify(value.subject) + "}";
+}
+
+export function serializeRepositoryBranch(value: RepositoryBranch): string {
+  return "{\"name\":" + JSON.stringify(value.name) + ",\"commit\":" + JSON.stringify(value.commit) + "}";
+}
+
+export function serializeFolder(value: Folder): string {
+  return "{\"path\":" + JSON.stringify(value.path) + ",\"isRepository\":" + value.isRepository + "}";
+}
+
+export function serializeChangedFile(value: ChangedFile): string {
+  let json = "{\"path\":" + JSON.stringify(value.path) + ",\"change\":\"" + value.change + "\",\"mode\":\"" + value.mode + "\",\"additions\":" + jsonNumber(value.additions) + ",\"deletions\":" + jsonNumber(value.deletions) + ",\"binary\":" + value.binary;
+  if (value.oldPath !== undefined) json += ",\"oldPath\":" + JSON.stringify(value.oldPath);
+  if (value.oldMode !== undefined) json += ",\"oldMode\":\"" + value.oldMode + "\"";
+  if (value.uncommitted !== undefined) json += ",\"uncommitted\":" + value.uncommitted;
+  if (value.hook !== undefined) json += ",\"hook\":" + value.hook;
+  return json + "}";
+}
+
+export function serializeDiffHunk(value: DiffHunk): string {
+  return "{\"oldStart\":" + jsonNumber(value.oldStart) + ",\"oldLines\":" + jsonNumber(value.oldLines) + ",\"newStart\":" + jsonNumber(value.newStart) + ",\"newLines\":" + jsonNumber(value.newLines) + ",\"lines\":" + (JSON.stringify(value.lines) ?? "null") + "}";
+}
+
+export function serializePullRequestCheck(value: PullRequestCheck): string {
+  let json = "{\"name\":" + JSON.stringify(value.name) + ",\"state\":\"" + value.state + "\"";
+  if (value.url !== undefined) json += ",\"url\":" + JSON.stringify(value.url);
   return json + "}";
 }
 
@@ -1816,6 +1965,7 @@ function logSessionRewound(value: LogBody<SessionRewound>, head: string): string
   let json = "{\"type\":\"session_rewound\"" + head + ",\"fromTurnId\":\"" + value.fromTurnId + "\",\"afterSeq\":" + jsonNumber(value.afterSeq) + ",\"userId\":" + JSON.stringify(value.userId);
   if (value.filesLeft !== undefined) json += ",\"filesLeft\":" + jsonNumber(value.filesLeft);
   if (value.pathsLeft !== undefined) json += ",\"pathsLeft\":" + (JSON.stringify(value.pathsLeft) ?? "null");
+  if (value.checkpoint !== undefined) json += ",\"checkpoint\":" + JSON.stringify(value.checkpoint);
   return json + "}";
 }
 
@@ -2031,6 +2181,48 @@ function logFilesSkipped(value: LogBody<FilesSkipped>, head: string): string {
   return "{\"type\":\"files_skipped\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"count\":" + jsonNumber(value.count) + ",\"reason\":" + (JSON.stringify(value.reason) ?? "null") + "}";
 }
 
+function logCheckpointCreated(value: LogBody<CheckpointCreated>, head: string): string {
+  let json = "{\"type\":\"checkpoint.created\"" + head + ",\"moment\":\"" + value.moment + "\",\"checkpoint\":" + JSON.stringify(value.checkpoint) + ",\"tree\":" + JSON.stringify(value.tree) + ",\"head\":" + (value.head === null ? "null" : JSON.stringify(value.head));
+  if (value.turnId !== undefined) json += ",\"turnId\":\"" + value.turnId + "\"";
+  if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
+  if (value.skipped !== undefined) json += ",\"skipped\":" + `[${value.skipped.map(serializeSkippedPath).join(",")}]`;
+  return json + "}";
+}
+
+function logCheckpointFailed(value: LogBody<CheckpointFailed>, head: string): string {
+  let json = "{\"type\":\"checkpoint.failed\"" + head + ",\"message\":" + JSON.stringify(value.message);
+  if (value.turnId !== undefined) json += ",\"turnId\":\"" + value.turnId + "\"";
+  return json + "}";
+}
+
+function logCommitCreated(value: LogBody<CommitCreated>, head: string): string {
+  return "{\"type\":\"commit.created\"" + head + ",\"commit\":" + JSON.stringify(value.commit) + ",\"subject\":" + JSON.stringify(value.subject) + ",\"userId\":" + JSON.stringify(value.userId) + "}";
+}
+
+function logCommitDelivered(value: LogBody<CommitDelivered>, head: string): string {
+  let json = "{\"type\":\"commit.delivered\"" + head + ",\"commit\":" + JSON.stringify(value.commit) + ",\"how\":\"" + value.how + "\",\"userId\":" + JSON.stringify(value.userId);
+  if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
+  return json + "}";
+}
+
+function logPullRequestUpdated(value: LogBody<PullRequestUpdated>, head: string): string {
+  return "{\"type\":\"pull_request.updated\"" + head + ",\"pullRequest\":" + serializeSessionPullRequest(value.pullRequest) + "}";
+}
+
+function logProcessStarted(value: LogBody<ProcessStarted>, head: string): string {
+  return "{\"type\":\"process.started\"" + head + ",\"processId\":\"" + value.processId + "\",\"purpose\":" + (JSON.stringify(value.purpose) ?? "null") + ",\"command\":" + JSON.stringify(value.command) + "}";
+}
+
+function logProcessOutput(value: LogBody<ProcessOutput>, head: string): string {
+  return "{\"type\":\"process.output\"" + head + ",\"processId\":\"" + value.processId + "\",\"data\":" + JSON.stringify(value.data) + "}";
+}
+
+function logProcessExited(value: LogBody<ProcessExited>, head: string): string {
+  let json = "{\"type\":\"process.exited\"" + head + ",\"processId\":\"" + value.processId + "\",\"exitCode\":" + (value.exitCode === null ? "null" : jsonNumber(value.exitCode));
+  if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  return json + "}";
+}
+
 function logAgentRetrying(value: LogBody<AgentRetrying>, head: string): string {
   let json = "{\"type\":\"agent.retrying\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"reason\":\"" + value.reason + "\",\"retryAt\":" + jsonNumber(value.retryAt);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
@@ -2152,6 +2344,22 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logFileRestored(event, head);
     case "files_skipped":
       return logFilesSkipped(event, head);
+    case "checkpoint.created":
+      return logCheckpointCreated(event, head);
+    case "checkpoint.failed":
+      return logCheckpointFailed(event, head);
+    case "commit.created":
+      return logCommitCreated(event, head);
+    case "commit.delivered":
+      return logCommitDelivered(event, head);
+    case "pull_request.updated":
+      return logPullRequestUpdated(event, head);
+    case "process.started":
+      return logProcessStarted(event, head);
+    case "process.output":
+      return logProcessOutput(event, head);
+    case "process.exited":
+      return logProcessExited(event, head);
     case "agent.retrying":
       return logAgentRetrying(event, head);
     case "agent.starting":

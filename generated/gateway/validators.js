@@ -314,10 +314,10 @@ return errors === 0;
 }
 
 export const CreateSession = validate13;
-const schema18 = {"description":"Creates a session. The agent is not started yet; the first turn starts it.","type":"object","properties":{"type":{"type":"string","const":"create_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"agentType":{"description":"Type of agent to run, as listed in the agent catalogue. Fails with `AGENT_NOT_FOUND` if unknown. Required unless the\nproject has a default.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Display name of the session. A session without one is named after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to. By default it belongs to none.","$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"description":"Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"settings":{"description":"Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the\nagent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"mcpServers":{"description":"MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}}},"required":["type"],"$id":"spec://export/CreateSession"};
+const schema18 = {"description":"Creates a session. The agent is not started yet; the first turn starts it.","type":"object","properties":{"type":{"type":"string","const":"create_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"agentType":{"description":"Type of agent to run, as listed in the agent catalogue. Fails with `AGENT_NOT_FOUND` if unknown. Required unless the\nproject has a default.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Display name of the session. A session without one is named after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to. By default it belongs to none.","$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"description":"Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"description":"Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.","$ref":"spec://protocol/#/$defs/SourceReference"},"settings":{"description":"Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the\nagent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"mcpServers":{"description":"MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}}},"required":["type"],"$id":"spec://export/CreateSession"};
 const schema20 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
 const schema21 = {"description":"Display name of a session.","type":"string","minLength":1,"maxLength":200};
-const func18 = jsonBytes;
+const func20 = jsonBytes;
 const pattern1 = new RegExp("^[a-z0-9][a-z0-9._-]*$", "");
 const schema23 = {"description":"A repository that a session begins with.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"description":"Branch or tag to check out. By default the repository's default branch.","$ref":"spec://protocol/#/$defs/GitReference"}},"required":["owner","name"]};
 const schema24 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
@@ -452,10 +452,105 @@ validate14.errors = vErrors;
 return errors === 0;
 }
 
-const schema27 = {"description":"Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other\nfields here fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"Values of options by option ID, for example `model`.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}}},"required":[]};
-const schema28 = {"description":"Text value of an agent's option.","type":"string","maxLength":4096};
+const schema27 = {"description":"A registered repository that a session begins with.","type":"object","properties":{"repositoryId":{"$ref":"spec://protocol/#/$defs/RepositoryId"},"ref":{"description":"Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch.","$ref":"spec://protocol/#/$defs/GitReference"},"includeUncommitted":{"description":"If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if\n`ref` is not the branch that is checked out.","type":"boolean","default":false}},"required":["repositoryId"]};
+const schema28 = {"description":"ID of a registered repository, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate16(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.includeUncommitted === undefined){
+data.includeUncommitted = false;
+}
+let missing0;
+if((data.repositoryId === undefined) && (missing0 = "repositoryId")){
+validate16.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.repositoryId !== undefined){
+let data0 = data.repositoryId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func5(data0, data, "repositoryId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern0.test(data0)){
+validate16.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate16.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ref !== undefined){
+let data1 = data.ref;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern5.test(data1)){
+validate16.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+return false;
+}
+else {
+if(data1.length > 250 && func2(data1) > 250){
+validate16.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate16.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate16.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs7 = errors;
+if(typeof data.includeUncommitted !== "boolean"){
+validate16.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+}
+}
+}
+else {
+validate16.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate16.errors = vErrors;
+return errors === 0;
+}
+
+const schema30 = {"description":"Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other\nfields here fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"Values of options by option ID, for example `model`.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}}},"required":[]};
+const schema31 = {"description":"Text value of an agent's option.","type":"string","maxLength":4096};
+
+function validate18(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -466,18 +561,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 256 && func2(data0) > 256){
-validate16.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate18.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate16.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate18.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate16.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate18.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -549,7 +644,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate16.errors = vErrors;
+validate18.errors = vErrors;
 return false;
 }
 else {
@@ -570,7 +665,7 @@ break;
 }
 }
 else {
-validate16.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate18.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -582,19 +677,19 @@ var valid0 = true;
 }
 }
 else {
-validate16.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate18.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate16.errors = vErrors;
+validate18.errors = vErrors;
 return errors === 0;
 }
 
-const schema29 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[]};
-const schema30 = {"description":"An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.","type":"string","maxLength":16384};
-const schema33 = {"description":"Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events.","type":"string","enum":["stdio","http","sse"]};
+const schema32 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[]};
+const schema33 = {"description":"An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.","type":"string","maxLength":16384};
+const schema36 = {"description":"Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events.","type":"string","enum":["stdio","http","sse"]};
 
-function validate18(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate20(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -605,18 +700,18 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 4096 && func2(data0) > 4096){
-validate18.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+validate20.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate18.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate20.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate18.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate20.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -632,7 +727,7 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(Array.isArray(data1)){
 if(data1.length > 200){
-validate18.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
+validate20.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
 return false;
 }
 else {
@@ -645,12 +740,12 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 16384 && func2(data2) > 16384){
-validate18.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+validate20.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 }
 else {
-validate18.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate20.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -662,7 +757,7 @@ break;
 }
 }
 else {
-validate18.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate20.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -684,12 +779,12 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
 if(data4.length > 16384 && func2(data4) > 16384){
-validate18.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+validate20.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 }
 else {
-validate18.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate20.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -700,7 +795,7 @@ break;
 }
 }
 else {
-validate18.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate20.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -716,18 +811,18 @@ const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data5 === "string"){
 if(data5.length > 4096 && func2(data5) > 4096){
-validate18.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+validate20.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 else {
 if(data5.length < 1){
-validate18.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate20.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate18.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate20.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -749,12 +844,12 @@ const _errs20 = errors;
 if(errors === _errs20){
 if(typeof data7 === "string"){
 if(data7.length > 16384 && func2(data7) > 16384){
-validate18.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+validate20.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 }
 else {
-validate18.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate20.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -765,7 +860,7 @@ break;
 }
 }
 else {
-validate18.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate20.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -779,11 +874,11 @@ if(data.type !== undefined){
 let data8 = data.type;
 const _errs22 = errors;
 if(typeof data8 !== "string"){
-validate18.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate20.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data8 === "stdio") || (data8 === "http")) || (data8 === "sse"))){
-validate18.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema33.enum},message:"must be equal to one of the allowed values"}];
+validate20.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema36.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs22 === errors;
@@ -798,11 +893,11 @@ var valid0 = true;
 }
 }
 else {
-validate18.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate20.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate18.errors = vErrors;
+validate20.errors = vErrors;
 return errors === 0;
 }
 
@@ -1005,18 +1100,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.settings !== undefined){
-let data6 = data.settings;
+if(data.source !== undefined){
 const _errs20 = errors;
-if(!(validate16(data6, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+if(!(validate16(data.source, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
 vErrors = vErrors === null ? validate16.errors : vErrors.concat(validate16.errors);
 errors = vErrors.length;
-}
-else {
-if(func18(data6) > 32768){
-validate13.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
-return false;
-}
 }
 var valid0 = _errs20 === errors;
 }
@@ -1024,18 +1112,16 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.metadata !== undefined){
-let data7 = data.metadata;
+if(data.settings !== undefined){
+let data7 = data.settings;
 const _errs21 = errors;
-if(func18(data7) > 16384){
-validate13.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
-return false;
-}
-if(errors === _errs21){
-if(data7 && typeof data7 == "object" && !Array.isArray(data7)){
+if(!(validate18(data7, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate18.errors : vErrors.concat(validate18.errors);
+errors = vErrors.length;
 }
 else {
-validate13.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(func20(data7) > 32768){
+validate13.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
 }
@@ -1045,18 +1131,39 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.mcpServers !== undefined){
-let data8 = data.mcpServers;
-const _errs24 = errors;
-if(errors === _errs24){
+if(data.metadata !== undefined){
+let data8 = data.metadata;
+const _errs22 = errors;
+if(func20(data8) > 16384){
+validate13.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+return false;
+}
+if(errors === _errs22){
 if(data8 && typeof data8 == "object" && !Array.isArray(data8)){
-for(const key0 in data8){
-const _errs27 = errors;
-if(!(validate18(data8[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data8,parentDataProperty:key0,rootData}))){
-vErrors = vErrors === null ? validate18.errors : vErrors.concat(validate18.errors);
+}
+else {
+validate13.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.mcpServers !== undefined){
+let data9 = data.mcpServers;
+const _errs25 = errors;
+if(errors === _errs25){
+if(data9 && typeof data9 == "object" && !Array.isArray(data9)){
+for(const key0 in data9){
+const _errs28 = errors;
+if(!(validate20(data9[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data9,parentDataProperty:key0,rootData}))){
+vErrors = vErrors === null ? validate20.errors : vErrors.concat(validate20.errors);
 errors = vErrors.length;
 }
-var valid6 = _errs27 === errors;
+var valid6 = _errs28 === errors;
 if(!valid6){
 break;
 }
@@ -1067,10 +1174,11 @@ validate13.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/prop
 return false;
 }
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -1091,11 +1199,11 @@ validate13.errors = vErrors;
 return errors === 0;
 }
 
-export const RenameSession = validate20;
-const schema34 = {"description":"Renames a session.","type":"object","properties":{"type":{"type":"string","const":"rename_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"New display name of the session.","$ref":"spec://protocol/#/$defs/SessionName"}},"required":["type","sessionId","name"],"$id":"spec://export/RenameSession"};
-const schema36 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+export const RenameSession = validate22;
+const schema37 = {"description":"Renames a session.","type":"object","properties":{"type":{"type":"string","const":"rename_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"New display name of the session.","$ref":"spec://protocol/#/$defs/SessionName"}},"required":["type","sessionId","name"],"$id":"spec://export/RenameSession"};
+const schema39 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
-function validate20(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate22(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RenameSession" */;
 let vErrors = null;
 let errors = 0;
@@ -1103,229 +1211,6 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.name === undefined) && (missing0 = "name"))){
-validate20.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate20.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("rename_session" !== data0){
-validate20.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "rename_session"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.ref !== undefined){
-let data1 = data.ref;
-const _errs3 = errors;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 64 && func2(data1) > 64){
-validate20.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate20.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate20.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sessionId !== undefined){
-let data2 = data.sessionId;
-const _errs6 = errors;
-const _errs7 = errors;
-if(typeof data2 === "string"){
-func5(data2, data, "sessionId");
-}
-if(errors === _errs7){
-if(typeof data2 === "string"){
-if(!pattern0.test(data2)){
-validate20.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-else {
-validate20.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.name !== undefined){
-let data3 = data.name;
-const _errs9 = errors;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data3 === "string"){
-if(data3.length > 200 && func2(data3) > 200){
-validate20.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
-return false;
-}
-else {
-if(data3.length < 1){
-validate20.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate20.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs9 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-else {
-validate20.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate20.errors = vErrors;
-return errors === 0;
-}
-
-export const ArchiveSession = validate21;
-const schema38 = {"description":"Archives a session. Archived sessions accept no turns and are omitted from lists by default. Shuts down an idle\nagent. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Archiving an archived session has no effect.","type":"object","properties":{"type":{"type":"string","const":"archive_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/ArchiveSession"};
-
-function validate21(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ArchiveSession" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if(((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
-validate21.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate21.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("archive_session" !== data0){
-validate21.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "archive_session"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.ref !== undefined){
-let data1 = data.ref;
-const _errs3 = errors;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 64 && func2(data1) > 64){
-validate21.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate21.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate21.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sessionId !== undefined){
-let data2 = data.sessionId;
-const _errs6 = errors;
-const _errs7 = errors;
-if(typeof data2 === "string"){
-func5(data2, data, "sessionId");
-}
-if(errors === _errs7){
-if(typeof data2 === "string"){
-if(!pattern0.test(data2)){
-validate21.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-else {
-validate21.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-validate21.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate21.errors = vErrors;
-return errors === 0;
-}
-
-export const UnarchiveSession = validate22;
-const schema41 = {"description":"Unarchives a session. Has no effect if the session is not archived.","type":"object","properties":{"type":{"type":"string","const":"unarchive_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/UnarchiveSession"};
-
-function validate22(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/UnarchiveSession" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if(((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
 validate22.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -1337,8 +1222,8 @@ if(typeof data0 !== "string"){
 validate22.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("unarchive_session" !== data0){
-validate22.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "unarchive_session"},message:"must be equal to constant"}];
+if("rename_session" !== data0){
+validate22.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "rename_session"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -1399,6 +1284,35 @@ var valid0 = _errs6 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.name !== undefined){
+let data3 = data.name;
+const _errs9 = errors;
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data3 === "string"){
+if(data3.length > 200 && func2(data3) > 200){
+validate22.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate22.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate22.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -1412,11 +1326,11 @@ validate22.errors = vErrors;
 return errors === 0;
 }
 
-export const DeleteSession = validate23;
-const schema44 = {"description":"Deletes a session permanently, including its log and workspace. A running turn is stopped and the agent is shut down.","type":"object","properties":{"type":{"type":"string","const":"delete_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/DeleteSession"};
+export const ArchiveSession = validate23;
+const schema41 = {"description":"Archives a session. Archived sessions accept no turns and are omitted from lists by default. Shuts down an idle\nagent. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Archiving an archived session has no effect.","type":"object","properties":{"type":{"type":"string","const":"archive_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/ArchiveSession"};
 
 function validate23(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/DeleteSession" */;
+/*# sourceURL="spec://export/ArchiveSession" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -1434,8 +1348,8 @@ if(typeof data0 !== "string"){
 validate23.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("delete_session" !== data0){
-validate23.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "delete_session"},message:"must be equal to constant"}];
+if("archive_session" !== data0){
+validate23.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "archive_session"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -1509,13 +1423,11 @@ validate23.errors = vErrors;
 return errors === 0;
 }
 
-export const JoinSession = validate24;
-const schema47 = {"description":"Subscribes the connection to the events of a session. After the reply, the events after `afterSeq` follow in order\nand each exactly once, then `session_synced`, then live events. Without `afterSeq` only live events follow. Joining a\nsession again restarts from the given cursor.\n\nIf the log cannot be read, an `error` with this `messageType` and without `ref` takes the place of `session_synced`,\nand the connection is no longer subscribed. Fails with `INVALID_STATE` if the connection has already joined\n`joinedSessions` other sessions.","type":"object","properties":{"type":{"type":"string","const":"join_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"afterSeq":{"description":"`seq` of the last event that the client has; 0 replays the whole log. Omit it to receive only live events.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"`epoch` of the log that `afterSeq` refers to. Clients that store a cursor SHOULD send it: if the log has another\nepoch, all events are replayed from 1 (`resume: \"reset\"`), so that a client never mixes the events of two logs.","$ref":"spec://protocol/#/$defs/Epoch"}},"required":["type","sessionId"],"$id":"spec://export/JoinSession"};
-const schema50 = {"description":"Non-negative integer.","type":"integer","minimum":0};
-const schema51 = {"description":"Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch.","type":"string","minLength":1,"maxLength":64};
+export const UnarchiveSession = validate24;
+const schema44 = {"description":"Unarchives a session. Has no effect if the session is not archived.","type":"object","properties":{"type":{"type":"string","const":"unarchive_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/UnarchiveSession"};
 
 function validate24(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/JoinSession" */;
+/*# sourceURL="spec://export/UnarchiveSession" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -1533,8 +1445,8 @@ if(typeof data0 !== "string"){
 validate24.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("join_session" !== data0){
-validate24.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "join_session"},message:"must be equal to constant"}];
+if("unarchive_session" !== data0){
+validate24.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "unarchive_session"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -1595,58 +1507,6 @@ var valid0 = _errs6 === errors;
 else {
 var valid0 = true;
 }
-if(valid0){
-if(data.afterSeq !== undefined){
-let data3 = data.afterSeq;
-const _errs9 = errors;
-const _errs10 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate24.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs10){
-if((typeof data3 == "number") && (isFinite(data3))){
-if(data3 < 0 || isNaN(data3)){
-validate24.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
-var valid0 = _errs9 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.epoch !== undefined){
-let data4 = data.epoch;
-const _errs12 = errors;
-const _errs13 = errors;
-if(errors === _errs13){
-if(typeof data4 === "string"){
-if(data4.length > 64 && func2(data4) > 64){
-validate24.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data4.length < 1){
-validate24.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate24.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
 }
 }
 }
@@ -1660,11 +1520,11 @@ validate24.errors = vErrors;
 return errors === 0;
 }
 
-export const LeaveSession = validate25;
-const schema52 = {"description":"Unsubscribes the connection from a session. Has no effect if the connection has not joined it.","type":"object","properties":{"type":{"type":"string","const":"leave_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/LeaveSession"};
+export const DeleteSession = validate25;
+const schema47 = {"description":"Deletes a session permanently, including its log and workspace. A running turn is stopped and the agent is shut down.","type":"object","properties":{"type":{"type":"string","const":"delete_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/DeleteSession"};
 
 function validate25(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/LeaveSession" */;
+/*# sourceURL="spec://export/DeleteSession" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -1682,8 +1542,8 @@ if(typeof data0 !== "string"){
 validate25.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("leave_session" !== data0){
-validate25.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "leave_session"},message:"must be equal to constant"}];
+if("delete_session" !== data0){
+validate25.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "delete_session"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -1757,280 +1617,19 @@ validate25.errors = vErrors;
 return errors === 0;
 }
 
-export const RunTurn = validate26;
-const schema55 = {"description":"Runs a turn: sends a prompt to the session's agent and starts the agent if necessary. The reply `ack` means that the\nturn is accepted and recorded; it is sent before the turn's `turn_started`. Each turn has exactly one `turn_started`\nand exactly one end: `turn_complete`, `turn_stopped` or `turn_error`. Fails with `SESSION_ARCHIVED` if the session is\narchived.","type":"object","properties":{"type":{"type":"string","const":"run_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"text":{"description":"Prompt for the agent.","$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"description":"Idempotency key chosen by the client, unique for each turn of the session. If it was used before, no new turn\nstarts and the reply names the earlier turn with `duplicate: true`. A client that lost its connection can therefore\nsend the message again.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"description":"Action to take if another turn is running or queued.\n- `reject`: fail with `TURN_IN_PROGRESS`, unless the only other turn is being stopped or was started by the agent.\n- `queue`: run this turn after those accepted earlier. Queued turns survive a restart of the gateway.\n- `interrupt`: stop the running turn and run this one before the queued turns.\n\n`queue` and `interrupt` fail with `QUEUE_FULL` if `queuedTurns` turns are queued; the running turn is then not\nstopped.","type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"description":"Files to send with the prompt.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["type","sessionId","text"],"$id":"spec://export/RunTurn"};
-const schema58 = {"description":"Text that a user sends to an agent.","type":"string","minLength":1,"maxLength":100000};
-const schema59 = {"description":"Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value.","type":"string","minLength":1,"maxLength":64};
-const schema60 = {"description":"A file sent with a prompt.","anyOf":[{"$ref":"spec://protocol/#/$defs/InlineAttachment"},{"$ref":"spec://protocol/#/$defs/FileAttachment"}]};
-const schema61 = {"description":"A file sent with a prompt, including its content.","type":"object","properties":{"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`.","type":"string","minLength":1,"maxLength":127},"data":{"description":"Content of the file, in base64.","$ref":"spec://protocol/#/$defs/Base64"}},"required":["name","mimeType","data"]};
-const schema62 = {"description":"Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes.","type":"string","pattern":"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"};
-const pattern13 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$", "");
-
-function validate28(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((((data.name === undefined) && (missing0 = "name")) || ((data.mimeType === undefined) && (missing0 = "mimeType"))) || ((data.data === undefined) && (missing0 = "data"))){
-validate28.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs1 = errors;
-if(errors === _errs1){
-if(typeof data0 === "string"){
-if(data0.length > 255 && func2(data0) > 255){
-validate28.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate28.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate28.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.mimeType !== undefined){
-let data1 = data.mimeType;
-const _errs3 = errors;
-if(errors === _errs3){
-if(typeof data1 === "string"){
-if(data1.length > 127 && func2(data1) > 127){
-validate28.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate28.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate28.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.data !== undefined){
-let data2 = data.data;
-const _errs5 = errors;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern13.test(data2)){
-validate28.errors = [{instancePath:instancePath+"/data",schemaPath:"spec://protocol/#/$defs/Base64/pattern",keyword:"pattern",params:{pattern: "^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"},message:"must match pattern \""+"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"+"\""}];
-return false;
-}
-}
-else {
-validate28.errors = [{instancePath:instancePath+"/data",schemaPath:"spec://protocol/#/$defs/Base64/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-validate28.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate28.errors = vErrors;
-return errors === 0;
-}
-
-const schema63 = {"description":"A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its\nown copy, so the uploaded file can be deleted afterwards.","type":"object","properties":{"name":{"description":"File name. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":127},"fileId":{"description":"ID of the uploaded file.","$ref":"spec://protocol/#/$defs/FileId"}},"required":["fileId"]};
-const schema64 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-
-function validate30(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.fileId === undefined) && (missing0 = "fileId")){
-validate30.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs1 = errors;
-if(errors === _errs1){
-if(typeof data0 === "string"){
-if(data0.length > 255 && func2(data0) > 255){
-validate30.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate30.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate30.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.mimeType !== undefined){
-let data1 = data.mimeType;
-const _errs3 = errors;
-if(errors === _errs3){
-if(typeof data1 === "string"){
-if(data1.length > 127 && func2(data1) > 127){
-validate30.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate30.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate30.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.fileId !== undefined){
-let data2 = data.fileId;
-const _errs5 = errors;
-const _errs6 = errors;
-if(typeof data2 === "string"){
-func5(data2, data, "fileId");
-}
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(!pattern0.test(data2)){
-validate30.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-else {
-validate30.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-validate30.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate30.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate27(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-const _errs0 = errors;
-let valid0 = false;
-const _errs1 = errors;
-if(!(validate28(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate28.errors : vErrors.concat(validate28.errors);
-errors = vErrors.length;
-}
-var _valid0 = _errs1 === errors;
-valid0 = valid0 || _valid0;
-if(!valid0){
-const _errs2 = errors;
-if(!(validate30(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate30.errors : vErrors.concat(validate30.errors);
-errors = vErrors.length;
-}
-var _valid0 = _errs2 === errors;
-valid0 = valid0 || _valid0;
-}
-if(!valid0){
-const err0 = {instancePath,schemaPath:"#/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err0];
-}
-else {
-vErrors.push(err0);
-}
-errors++;
-validate27.errors = vErrors;
-return false;
-}
-else {
-errors = _errs0;
-if(vErrors !== null){
-if(_errs0){
-vErrors.length = _errs0;
-}
-else {
-vErrors = null;
-}
-}
-}
-validate27.errors = vErrors;
-return errors === 0;
-}
-
+export const JoinSession = validate26;
+const schema50 = {"description":"Subscribes the connection to the events of a session. After the reply, the events after `afterSeq` follow in order\nand each exactly once, then `session_synced`, then live events. Without `afterSeq` only live events follow. Joining a\nsession again restarts from the given cursor.\n\nIf the log cannot be read, an `error` with this `messageType` and without `ref` takes the place of `session_synced`,\nand the connection is no longer subscribed. Fails with `INVALID_STATE` if the connection has already joined\n`joinedSessions` other sessions.","type":"object","properties":{"type":{"type":"string","const":"join_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"afterSeq":{"description":"`seq` of the last event that the client has; 0 replays the whole log. Omit it to receive only live events.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"`epoch` of the log that `afterSeq` refers to. Clients that store a cursor SHOULD send it: if the log has another\nepoch, all events are replayed from 1 (`resume: \"reset\"`), so that a client never mixes the events of two logs.","$ref":"spec://protocol/#/$defs/Epoch"}},"required":["type","sessionId"],"$id":"spec://export/JoinSession"};
+const schema53 = {"description":"Non-negative integer.","type":"integer","minimum":0};
+const schema54 = {"description":"Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch.","type":"string","minLength":1,"maxLength":64};
 
 function validate26(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RunTurn" */;
+/*# sourceURL="spec://export/JoinSession" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.whenBusy === undefined){
-data.whenBusy = "reject";
-}
 let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.text === undefined) && (missing0 = "text"))){
+if(((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
 validate26.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -2042,8 +1641,8 @@ if(typeof data0 !== "string"){
 validate26.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("run_turn" !== data0){
-validate26.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "run_turn"},message:"must be equal to constant"}];
+if("join_session" !== data0){
+validate26.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "join_session"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -2105,6 +1704,515 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.afterSeq !== undefined){
+let data3 = data.afterSeq;
+const _errs9 = errors;
+const _errs10 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate26.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs10){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 < 0 || isNaN(data3)){
+validate26.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.epoch !== undefined){
+let data4 = data.epoch;
+const _errs12 = errors;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data4 === "string"){
+if(data4.length > 64 && func2(data4) > 64){
+validate26.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
+validate26.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate26.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate26.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate26.errors = vErrors;
+return errors === 0;
+}
+
+export const LeaveSession = validate27;
+const schema55 = {"description":"Unsubscribes the connection from a session. Has no effect if the connection has not joined it.","type":"object","properties":{"type":{"type":"string","const":"leave_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/LeaveSession"};
+
+function validate27(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/LeaveSession" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
+validate27.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate27.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("leave_session" !== data0){
+validate27.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "leave_session"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ref !== undefined){
+let data1 = data.ref;
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 64 && func2(data1) > 64){
+validate27.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate27.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate27.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data2 = data.sessionId;
+const _errs6 = errors;
+const _errs7 = errors;
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern0.test(data2)){
+validate27.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate27.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate27.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate27.errors = vErrors;
+return errors === 0;
+}
+
+export const RunTurn = validate28;
+const schema58 = {"description":"Runs a turn: sends a prompt to the session's agent and starts the agent if necessary. The reply `ack` means that the\nturn is accepted and recorded; it is sent before the turn's `turn_started`. Each turn has exactly one `turn_started`\nand exactly one end: `turn_complete`, `turn_stopped` or `turn_error`. Fails with `SESSION_ARCHIVED` if the session is\narchived.","type":"object","properties":{"type":{"type":"string","const":"run_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"text":{"description":"Prompt for the agent.","$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"description":"Idempotency key chosen by the client, unique for each turn of the session. If it was used before, no new turn\nstarts and the reply names the earlier turn with `duplicate: true`. A client that lost its connection can therefore\nsend the message again.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"description":"Action to take if another turn is running or queued.\n- `reject`: fail with `TURN_IN_PROGRESS`, unless the only other turn is being stopped or was started by the agent.\n- `queue`: run this turn after those accepted earlier. Queued turns survive a restart of the gateway.\n- `interrupt`: stop the running turn and run this one before the queued turns.\n\n`queue` and `interrupt` fail with `QUEUE_FULL` if `queuedTurns` turns are queued; the running turn is then not\nstopped.","type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"description":"Files to send with the prompt.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["type","sessionId","text"],"$id":"spec://export/RunTurn"};
+const schema61 = {"description":"Text that a user sends to an agent.","type":"string","minLength":1,"maxLength":100000};
+const schema62 = {"description":"Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value.","type":"string","minLength":1,"maxLength":64};
+const schema63 = {"description":"A file sent with a prompt.","anyOf":[{"$ref":"spec://protocol/#/$defs/InlineAttachment"},{"$ref":"spec://protocol/#/$defs/FileAttachment"}]};
+const schema64 = {"description":"A file sent with a prompt, including its content.","type":"object","properties":{"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`.","type":"string","minLength":1,"maxLength":127},"data":{"description":"Content of the file, in base64.","$ref":"spec://protocol/#/$defs/Base64"}},"required":["name","mimeType","data"]};
+const schema65 = {"description":"Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes.","type":"string","pattern":"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"};
+const pattern15 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$", "");
+
+function validate30(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.name === undefined) && (missing0 = "name")) || ((data.mimeType === undefined) && (missing0 = "mimeType"))) || ((data.data === undefined) && (missing0 = "data"))){
+validate30.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 255 && func2(data0) > 255){
+validate30.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate30.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate30.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.mimeType !== undefined){
+let data1 = data.mimeType;
+const _errs3 = errors;
+if(errors === _errs3){
+if(typeof data1 === "string"){
+if(data1.length > 127 && func2(data1) > 127){
+validate30.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate30.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate30.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.data !== undefined){
+let data2 = data.data;
+const _errs5 = errors;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern15.test(data2)){
+validate30.errors = [{instancePath:instancePath+"/data",schemaPath:"spec://protocol/#/$defs/Base64/pattern",keyword:"pattern",params:{pattern: "^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"},message:"must match pattern \""+"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"+"\""}];
+return false;
+}
+}
+else {
+validate30.errors = [{instancePath:instancePath+"/data",schemaPath:"spec://protocol/#/$defs/Base64/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate30.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate30.errors = vErrors;
+return errors === 0;
+}
+
+const schema66 = {"description":"A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its\nown copy, so the uploaded file can be deleted afterwards.","type":"object","properties":{"name":{"description":"File name. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":127},"fileId":{"description":"ID of the uploaded file.","$ref":"spec://protocol/#/$defs/FileId"}},"required":["fileId"]};
+const schema67 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+
+function validate32(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.fileId === undefined) && (missing0 = "fileId")){
+validate32.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 255 && func2(data0) > 255){
+validate32.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate32.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate32.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.mimeType !== undefined){
+let data1 = data.mimeType;
+const _errs3 = errors;
+if(errors === _errs3){
+if(typeof data1 === "string"){
+if(data1.length > 127 && func2(data1) > 127){
+validate32.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate32.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate32.errors = [{instancePath:instancePath+"/mimeType",schemaPath:"#/properties/mimeType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.fileId !== undefined){
+let data2 = data.fileId;
+const _errs5 = errors;
+const _errs6 = errors;
+if(typeof data2 === "string"){
+func5(data2, data, "fileId");
+}
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(!pattern0.test(data2)){
+validate32.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate32.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate32.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate32.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate29(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+const _errs0 = errors;
+let valid0 = false;
+const _errs1 = errors;
+if(!(validate30(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate30.errors : vErrors.concat(validate30.errors);
+errors = vErrors.length;
+}
+var _valid0 = _errs1 === errors;
+valid0 = valid0 || _valid0;
+if(!valid0){
+const _errs2 = errors;
+if(!(validate32(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate32.errors : vErrors.concat(validate32.errors);
+errors = vErrors.length;
+}
+var _valid0 = _errs2 === errors;
+valid0 = valid0 || _valid0;
+}
+if(!valid0){
+const err0 = {instancePath,schemaPath:"#/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err0];
+}
+else {
+vErrors.push(err0);
+}
+errors++;
+validate29.errors = vErrors;
+return false;
+}
+else {
+errors = _errs0;
+if(vErrors !== null){
+if(_errs0){
+vErrors.length = _errs0;
+}
+else {
+vErrors = null;
+}
+}
+}
+validate29.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate28(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/RunTurn" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.whenBusy === undefined){
+data.whenBusy = "reject";
+}
+let missing0;
+if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.text === undefined) && (missing0 = "text"))){
+validate28.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate28.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("run_turn" !== data0){
+validate28.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "run_turn"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ref !== undefined){
+let data1 = data.ref;
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 64 && func2(data1) > 64){
+validate28.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate28.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate28.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data2 = data.sessionId;
+const _errs6 = errors;
+const _errs7 = errors;
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern0.test(data2)){
+validate28.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate28.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.text !== undefined){
 let data3 = data.text;
 const _errs9 = errors;
@@ -2112,18 +2220,18 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
 if(data3.length > 100000 && func2(data3) > 100000){
-validate26.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate28.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate26.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate28.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate26.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate28.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -2140,18 +2248,18 @@ const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(data4.length > 64 && func2(data4) > 64){
-validate26.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate28.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data4.length < 1){
-validate26.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate28.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate26.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate28.errors = [{instancePath:instancePath+"/clientTurnId",schemaPath:"spec://protocol/#/$defs/ClientTurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -2164,11 +2272,11 @@ if(valid0){
 let data5 = data.whenBusy;
 const _errs15 = errors;
 if(typeof data5 !== "string"){
-validate26.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate28.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data5 === "reject") || (data5 === "queue")) || (data5 === "interrupt"))){
-validate26.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema55.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
+validate28.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema58.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -2179,7 +2287,7 @@ const _errs17 = errors;
 if(errors === _errs17){
 if(Array.isArray(data6)){
 if(data6.length > 20){
-validate26.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate28.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
@@ -2187,8 +2295,8 @@ var valid5 = true;
 const len0 = data6.length;
 for(let i0=0; i0<len0; i0++){
 const _errs19 = errors;
-if(!(validate27(data6[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data6,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate27.errors : vErrors.concat(validate27.errors);
+if(!(validate29(data6[i0], {instancePath:instancePath+"/attachments/" + i0,parentData:data6,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate29.errors : vErrors.concat(validate29.errors);
 errors = vErrors.length;
 }
 var valid5 = _errs19 === errors;
@@ -2199,7 +2307,7 @@ break;
 }
 }
 else {
-validate26.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate28.errors = [{instancePath:instancePath+"/attachments",schemaPath:"#/properties/attachments/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -2217,18 +2325,18 @@ var valid0 = true;
 }
 }
 else {
-validate26.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate28.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate26.errors = vErrors;
+validate28.errors = vErrors;
 return errors === 0;
 }
 
-export const StopTurn = validate33;
-const schema65 = {"description":"Stops the running turn. The agent is asked to end the turn and is killed if it does not do so within\n`agentStopTimeout`. Fails with `NO_ACTIVE_TURN` if no turn is running.","type":"object","properties":{"type":{"type":"string","const":"stop_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/StopTurn"};
+export const StopTurn = validate35;
+const schema68 = {"description":"Stops the running turn. The agent is asked to end the turn and is killed if it does not do so within\n`agentStopTimeout`. Fails with `NO_ACTIVE_TURN` if no turn is running.","type":"object","properties":{"type":{"type":"string","const":"stop_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/StopTurn"};
 
-function validate33(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate35(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/StopTurn" */;
 let vErrors = null;
 let errors = 0;
@@ -2236,234 +2344,6 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
-validate33.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate33.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("stop_turn" !== data0){
-validate33.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "stop_turn"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.ref !== undefined){
-let data1 = data.ref;
-const _errs3 = errors;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 64 && func2(data1) > 64){
-validate33.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate33.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate33.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sessionId !== undefined){
-let data2 = data.sessionId;
-const _errs6 = errors;
-const _errs7 = errors;
-if(typeof data2 === "string"){
-func5(data2, data, "sessionId");
-}
-if(errors === _errs7){
-if(typeof data2 === "string"){
-if(!pattern0.test(data2)){
-validate33.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-else {
-validate33.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-validate33.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate33.errors = vErrors;
-return errors === 0;
-}
-
-export const Steer = validate34;
-const schema68 = {"description":"Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted\nand continues with the guidance. Fails with `NO_ACTIVE_TURN` if no turn is running.","type":"object","properties":{"type":{"type":"string","const":"steer"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"content":{"description":"Guidance for the agent.","$ref":"spec://protocol/#/$defs/Prompt"}},"required":["type","sessionId","content"],"$id":"spec://export/Steer"};
-
-function validate34(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/Steer" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.content === undefined) && (missing0 = "content"))){
-validate34.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate34.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("steer" !== data0){
-validate34.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "steer"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.ref !== undefined){
-let data1 = data.ref;
-const _errs3 = errors;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 64 && func2(data1) > 64){
-validate34.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate34.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate34.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sessionId !== undefined){
-let data2 = data.sessionId;
-const _errs6 = errors;
-const _errs7 = errors;
-if(typeof data2 === "string"){
-func5(data2, data, "sessionId");
-}
-if(errors === _errs7){
-if(typeof data2 === "string"){
-if(!pattern0.test(data2)){
-validate34.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-else {
-validate34.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.content !== undefined){
-let data3 = data.content;
-const _errs9 = errors;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data3 === "string"){
-if(data3.length > 100000 && func2(data3) > 100000){
-validate34.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
-return false;
-}
-else {
-if(data3.length < 1){
-validate34.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate34.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs9 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-else {
-validate34.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate34.errors = vErrors;
-return errors === 0;
-}
-
-export const AnswerQuestion = validate35;
-const schema72 = {"description":"Answers a question or permission request of the agent. A question takes `answers`, or `optionId` if it offers\noptions; a permission request takes `optionId`. Only the first answer counts; later ones fail with\n`QUESTION_NOT_FOUND`.","type":"object","properties":{"type":{"type":"string","const":"answer_question"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"requestId":{"description":"Question or permission request to answer.","$ref":"spec://protocol/#/$defs/RequestId"},"answers":{"description":"Answers to a question, by the names of its `fields`.","type":"object","additionalProperties":true},"optionId":{"description":"The chosen option, one of the `options` of the request.","$ref":"spec://protocol/#/$defs/OptionId"},"dismissed":{"description":"True to decline the question or reject the permission. `answers` and `optionId` are then ignored.","type":"boolean","default":false}},"required":["type","sessionId","requestId"],"$id":"spec://export/AnswerQuestion"};
-const schema75 = {"description":"ID of a question or permission request from an agent. Unique within the session.","type":"string","minLength":1,"maxLength":128};
-const schema76 = {"description":"ID of an answer that can be chosen. Unique within the question or permission request.","type":"string","minLength":1,"maxLength":128};
-
-function validate35(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AnswerQuestion" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.dismissed === undefined){
-data.dismissed = false;
-}
-let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.requestId === undefined) && (missing0 = "requestId"))){
 validate35.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -2475,8 +2355,8 @@ if(typeof data0 !== "string"){
 validate35.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("answer_question" !== data0){
-validate35.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "answer_question"},message:"must be equal to constant"}];
+if("stop_turn" !== data0){
+validate35.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "stop_turn"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -2537,90 +2417,6 @@ var valid0 = _errs6 === errors;
 else {
 var valid0 = true;
 }
-if(valid0){
-if(data.requestId !== undefined){
-let data3 = data.requestId;
-const _errs9 = errors;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data3 === "string"){
-if(data3.length > 128 && func2(data3) > 128){
-validate35.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
-return false;
-}
-else {
-if(data3.length < 1){
-validate35.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate35.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs9 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.answers !== undefined){
-let data4 = data.answers;
-const _errs12 = errors;
-if(errors === _errs12){
-if(data4 && typeof data4 == "object" && !Array.isArray(data4)){
-}
-else {
-validate35.errors = [{instancePath:instancePath+"/answers",schemaPath:"#/properties/answers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.optionId !== undefined){
-let data5 = data.optionId;
-const _errs15 = errors;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data5 === "string"){
-if(data5.length > 128 && func2(data5) > 128){
-validate35.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
-return false;
-}
-else {
-if(data5.length < 1){
-validate35.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate35.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs15 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-const _errs18 = errors;
-if(typeof data.dismissed !== "boolean"){
-validate35.errors = [{instancePath:instancePath+"/dismissed",schemaPath:"#/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid0 = _errs18 === errors;
-}
-}
-}
-}
 }
 }
 }
@@ -2634,20 +2430,17 @@ validate35.errors = vErrors;
 return errors === 0;
 }
 
-export const GetHistory = validate36;
-const schema77 = {"description":"Returns the messages of the conversation. Pages go from newest to oldest; messages within a page are in chronological\norder.","type":"object","properties":{"type":{"type":"string","const":"get_history"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"beforeSeq":{"description":"Return only messages before this `seq`: the `nextBeforeSeq` of the previous page. Omit it for the newest messages.","type":"integer","minimum":1},"limit":{"description":"Maximum number of messages to return.","type":"integer","minimum":1,"maximum":500,"default":100}},"required":["type","sessionId"],"$id":"spec://export/GetHistory"};
+export const Steer = validate36;
+const schema71 = {"description":"Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted\nand continues with the guidance. Fails with `NO_ACTIVE_TURN` if no turn is running.","type":"object","properties":{"type":{"type":"string","const":"steer"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"content":{"description":"Guidance for the agent.","$ref":"spec://protocol/#/$defs/Prompt"}},"required":["type","sessionId","content"],"$id":"spec://export/Steer"};
 
 function validate36(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GetHistory" */;
+/*# sourceURL="spec://export/Steer" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.limit === undefined){
-data.limit = 100;
-}
 let missing0;
-if(((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
+if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.content === undefined) && (missing0 = "content"))){
 validate36.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -2659,8 +2452,8 @@ if(typeof data0 !== "string"){
 validate36.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("get_history" !== data0){
-validate36.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "get_history"},message:"must be equal to constant"}];
+if("steer" !== data0){
+validate36.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "steer"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -2722,48 +2515,32 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.beforeSeq !== undefined){
-let data3 = data.beforeSeq;
+if(data.content !== undefined){
+let data3 = data.content;
 const _errs9 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate36.errors = [{instancePath:instancePath+"/beforeSeq",schemaPath:"#/properties/beforeSeq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+const _errs10 = errors;
+if(errors === _errs10){
+if(typeof data3 === "string"){
+if(data3.length > 100000 && func2(data3) > 100000){
+validate36.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
-if(errors === _errs9){
-if((typeof data3 == "number") && (isFinite(data3))){
-if(data3 < 1 || isNaN(data3)){
-validate36.errors = [{instancePath:instancePath+"/beforeSeq",schemaPath:"#/properties/beforeSeq/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+else {
+if(data3.length < 1){
+validate36.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
+}
+}
+else {
+validate36.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
 }
 }
 var valid0 = _errs9 === errors;
 }
 else {
 var valid0 = true;
-}
-if(valid0){
-let data4 = data.limit;
-const _errs11 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate36.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs11){
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 > 500 || isNaN(data4)){
-validate36.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 500},message:"must be <= 500"}];
-return false;
-}
-else {
-if(data4 < 1 || isNaN(data4)){
-validate36.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs11 === errors;
 }
 }
 }
@@ -2779,23 +2556,22 @@ validate36.errors = vErrors;
 return errors === 0;
 }
 
-export const GetEvents = validate37;
-const schema80 = {"description":"Returns events of the session's log, oldest first.","type":"object","properties":{"type":{"type":"string","const":"get_events"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"afterSeq":{"description":"Return events after this `seq`; 0 starts at the beginning of the log.","$ref":"spec://protocol/#/$defs/Count","default":0},"limit":{"description":"Maximum number of events to return.","type":"integer","minimum":1,"maximum":1000,"default":500}},"required":["type","sessionId"],"$id":"spec://export/GetEvents"};
+export const AnswerQuestion = validate37;
+const schema75 = {"description":"Answers a question or permission request of the agent. A question takes `answers`, or `optionId` if it offers\noptions; a permission request takes `optionId`. Only the first answer counts; later ones fail with\n`QUESTION_NOT_FOUND`.","type":"object","properties":{"type":{"type":"string","const":"answer_question"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"requestId":{"description":"Question or permission request to answer.","$ref":"spec://protocol/#/$defs/RequestId"},"answers":{"description":"Answers to a question, by the names of its `fields`.","type":"object","additionalProperties":true},"optionId":{"description":"The chosen option, one of the `options` of the request.","$ref":"spec://protocol/#/$defs/OptionId"},"dismissed":{"description":"True to decline the question or reject the permission. `answers` and `optionId` are then ignored.","type":"boolean","default":false}},"required":["type","sessionId","requestId"],"$id":"spec://export/AnswerQuestion"};
+const schema78 = {"description":"ID of a question or permission request from an agent. Unique within the session.","type":"string","minLength":1,"maxLength":128};
+const schema79 = {"description":"ID of an answer that can be chosen. Unique within the question or permission request.","type":"string","minLength":1,"maxLength":128};
 
 function validate37(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GetEvents" */;
+/*# sourceURL="spec://export/AnswerQuestion" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.afterSeq === undefined){
-data.afterSeq = 0;
-}
-if(data.limit === undefined){
-data.limit = 500;
+if(data.dismissed === undefined){
+data.dismissed = false;
 }
 let missing0;
-if(((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
+if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.requestId === undefined) && (missing0 = "requestId"))){
 validate37.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -2807,8 +2583,8 @@ if(typeof data0 !== "string"){
 validate37.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("get_events" !== data0){
-validate37.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "get_events"},message:"must be equal to constant"}];
+if("answer_question" !== data0){
+validate37.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "answer_question"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -2870,44 +2646,87 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data3 = data.afterSeq;
+if(data.requestId !== undefined){
+let data3 = data.requestId;
 const _errs9 = errors;
 const _errs10 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate37.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
 if(errors === _errs10){
-if((typeof data3 == "number") && (isFinite(data3))){
-if(data3 < 0 || isNaN(data3)){
-validate37.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
-var valid0 = _errs9 === errors;
-if(valid0){
-let data4 = data.limit;
-const _errs12 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate37.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs12){
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 > 1000 || isNaN(data4)){
-validate37.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
+if(typeof data3 === "string"){
+if(data3.length > 128 && func2(data3) > 128){
+validate37.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data4 < 1 || isNaN(data4)){
-validate37.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+if(data3.length < 1){
+validate37.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
+else {
+validate37.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.answers !== undefined){
+let data4 = data.answers;
+const _errs12 = errors;
+if(errors === _errs12){
+if(data4 && typeof data4 == "object" && !Array.isArray(data4)){
+}
+else {
+validate37.errors = [{instancePath:instancePath+"/answers",schemaPath:"#/properties/answers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.optionId !== undefined){
+let data5 = data.optionId;
+const _errs15 = errors;
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data5 === "string"){
+if(data5.length > 128 && func2(data5) > 128){
+validate37.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+return false;
+}
+else {
+if(data5.length < 1){
+validate37.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate37.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs18 = errors;
+if(typeof data.dismissed !== "boolean"){
+validate37.errors = [{instancePath:instancePath+"/dismissed",schemaPath:"#/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs18 === errors;
+}
+}
 }
 }
 }
@@ -2923,17 +2742,20 @@ validate37.errors = vErrors;
 return errors === 0;
 }
 
-export const Ping = validate38;
-const schema84 = {"description":"Checks that the connection is alive.","type":"object","properties":{"type":{"type":"string","const":"ping"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"ts":{"description":"Time on the client's clock, for measuring latency. The reply returns it as `clientTs`.","type":"number"}},"required":["type"],"$id":"spec://export/Ping"};
+export const GetHistory = validate38;
+const schema80 = {"description":"Returns the messages of the conversation. Pages go from newest to oldest; messages within a page are in chronological\norder.","type":"object","properties":{"type":{"type":"string","const":"get_history"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"beforeSeq":{"description":"Return only messages before this `seq`: the `nextBeforeSeq` of the previous page. Omit it for the newest messages.","type":"integer","minimum":1},"limit":{"description":"Maximum number of messages to return.","type":"integer","minimum":1,"maximum":500,"default":100}},"required":["type","sessionId"],"$id":"spec://export/GetHistory"};
 
 function validate38(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/Ping" */;
+/*# sourceURL="spec://export/GetHistory" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 100;
+}
 let missing0;
-if((data.type === undefined) && (missing0 = "type")){
+if(((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
 validate38.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -2945,8 +2767,8 @@ if(typeof data0 !== "string"){
 validate38.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("ping" !== data0){
-validate38.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "ping"},message:"must be equal to constant"}];
+if("get_history" !== data0){
+validate38.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "get_history"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -2983,17 +2805,74 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.ts !== undefined){
-let data2 = data.ts;
+if(data.sessionId !== undefined){
+let data2 = data.sessionId;
 const _errs6 = errors;
-if(!((typeof data2 == "number") && (isFinite(data2)))){
-validate38.errors = [{instancePath:instancePath+"/ts",schemaPath:"#/properties/ts/type",keyword:"type",params:{type: "number"},message:"must be number"}];
+const _errs7 = errors;
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern0.test(data2)){
+validate38.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
+}
+}
+else {
+validate38.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.beforeSeq !== undefined){
+let data3 = data.beforeSeq;
+const _errs9 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate38.errors = [{instancePath:instancePath+"/beforeSeq",schemaPath:"#/properties/beforeSeq/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs9){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 < 1 || isNaN(data3)){
+validate38.errors = [{instancePath:instancePath+"/beforeSeq",schemaPath:"#/properties/beforeSeq/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data4 = data.limit;
+const _errs11 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+validate38.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs11){
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 > 500 || isNaN(data4)){
+validate38.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 500},message:"must be <= 500"}];
+return false;
+}
+else {
+if(data4 < 1 || isNaN(data4)){
+validate38.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs11 === errors;
+}
 }
 }
 }
@@ -3008,21 +2887,20 @@ validate38.errors = vErrors;
 return errors === 0;
 }
 
-export const ListFiles = validate39;
-const schema86 = {"description":"Lists a folder of the session's workspace.","type":"object","properties":{"type":{"type":"string","const":"list_files"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the folder, relative to the workspace; empty for the workspace itself.","$ref":"spec://protocol/#/$defs/WorkspacePath","default":""},"depth":{"description":"Number of folder levels to list. 1 lists only the direct entries of the folder.","type":"integer","minimum":1,"maximum":10,"default":1}},"required":["type","sessionId"],"$id":"spec://export/ListFiles"};
-const schema89 = {"description":"Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the\npath is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.","type":"string","maxLength":4096};
+export const GetEvents = validate39;
+const schema83 = {"description":"Returns events of the session's log, oldest first.","type":"object","properties":{"type":{"type":"string","const":"get_events"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"afterSeq":{"description":"Return events after this `seq`; 0 starts at the beginning of the log.","$ref":"spec://protocol/#/$defs/Count","default":0},"limit":{"description":"Maximum number of events to return.","type":"integer","minimum":1,"maximum":1000,"default":500}},"required":["type","sessionId"],"$id":"spec://export/GetEvents"};
 
 function validate39(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ListFiles" */;
+/*# sourceURL="spec://export/GetEvents" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.path === undefined){
-data.path = "";
+if(data.afterSeq === undefined){
+data.afterSeq = 0;
 }
-if(data.depth === undefined){
-data.depth = 1;
+if(data.limit === undefined){
+data.limit = 500;
 }
 let missing0;
 if(((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
@@ -3037,8 +2915,8 @@ if(typeof data0 !== "string"){
 validate39.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("list_files" !== data0){
-validate39.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "list_files"},message:"must be equal to constant"}];
+if("get_events" !== data0){
+validate39.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "get_events"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -3100,38 +2978,38 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data3 = data.path;
+let data3 = data.afterSeq;
 const _errs9 = errors;
 const _errs10 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate39.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
 if(errors === _errs10){
-if(typeof data3 === "string"){
-if(data3.length > 4096 && func2(data3) > 4096){
-validate39.errors = [{instancePath:instancePath+"/path",schemaPath:"spec://protocol/#/$defs/WorkspacePath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 < 0 || isNaN(data3)){
+validate39.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
-}
-else {
-validate39.errors = [{instancePath:instancePath+"/path",schemaPath:"spec://protocol/#/$defs/WorkspacePath/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
 }
 }
 var valid0 = _errs9 === errors;
 if(valid0){
-let data4 = data.depth;
+let data4 = data.limit;
 const _errs12 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate39.errors = [{instancePath:instancePath+"/depth",schemaPath:"#/properties/depth/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate39.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs12){
 if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 > 10 || isNaN(data4)){
-validate39.errors = [{instancePath:instancePath+"/depth",schemaPath:"#/properties/depth/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10},message:"must be <= 10"}];
+if(data4 > 1000 || isNaN(data4)){
+validate39.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
 return false;
 }
 else {
 if(data4 < 1 || isNaN(data4)){
-validate39.errors = [{instancePath:instancePath+"/depth",schemaPath:"#/properties/depth/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate39.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -3153,17 +3031,17 @@ validate39.errors = vErrors;
 return errors === 0;
 }
 
-export const ReadFile = validate40;
-const schema90 = {"description":"Reads the current content of a file in the session's workspace.","type":"object","properties":{"type":{"type":"string","const":"read_file"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1}},"required":["type","sessionId","path"],"$id":"spec://export/ReadFile"};
+export const Ping = validate40;
+const schema87 = {"description":"Checks that the connection is alive.","type":"object","properties":{"type":{"type":"string","const":"ping"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"ts":{"description":"Time on the client's clock, for measuring latency. The reply returns it as `clientTs`.","type":"number"}},"required":["type"],"$id":"spec://export/Ping"};
 
 function validate40(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ReadFile" */;
+/*# sourceURL="spec://export/Ping" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.path === undefined) && (missing0 = "path"))){
+if((data.type === undefined) && (missing0 = "type")){
 validate40.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -3175,8 +3053,8 @@ if(typeof data0 !== "string"){
 validate40.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("read_file" !== data0){
-validate40.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "read_file"},message:"must be equal to constant"}];
+if("ping" !== data0){
+validate40.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "ping"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -3213,57 +3091,17 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.sessionId !== undefined){
-let data2 = data.sessionId;
+if(data.ts !== undefined){
+let data2 = data.ts;
 const _errs6 = errors;
-const _errs7 = errors;
-if(typeof data2 === "string"){
-func5(data2, data, "sessionId");
-}
-if(errors === _errs7){
-if(typeof data2 === "string"){
-if(!pattern0.test(data2)){
-validate40.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!((typeof data2 == "number") && (isFinite(data2)))){
+validate40.errors = [{instancePath:instancePath+"/ts",schemaPath:"#/properties/ts/type",keyword:"type",params:{type: "number"},message:"must be number"}];
 return false;
-}
-}
-else {
-validate40.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
 }
 var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
-}
-if(valid0){
-if(data.path !== undefined){
-let data3 = data.path;
-const _errs9 = errors;
-if(errors === _errs9){
-if(typeof data3 === "string"){
-if(data3.length > 4096 && func2(data3) > 4096){
-validate40.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
-return false;
-}
-else {
-if(data3.length < 1){
-validate40.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate40.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs9 === errors;
-}
-else {
-var valid0 = true;
-}
 }
 }
 }
@@ -3278,17 +3116,24 @@ validate40.errors = vErrors;
 return errors === 0;
 }
 
-export const GetFileHistory = validate41;
-const schema93 = {"description":"Lists the stored versions of a file, oldest first. Deleted files keep their versions. Files that `file_changed` does\nnot report have none.","type":"object","properties":{"type":{"type":"string","const":"file_history"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1}},"required":["type","sessionId","path"],"$id":"spec://export/GetFileHistory"};
+export const ListFiles = validate41;
+const schema89 = {"description":"Lists a folder of the session's workspace.","type":"object","properties":{"type":{"type":"string","const":"list_files"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the folder, relative to the workspace; empty for the workspace itself.","$ref":"spec://protocol/#/$defs/WorkspacePath","default":""},"depth":{"description":"Number of folder levels to list. 1 lists only the direct entries of the folder.","type":"integer","minimum":1,"maximum":10,"default":1}},"required":["type","sessionId"],"$id":"spec://export/ListFiles"};
+const schema92 = {"description":"Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the\npath is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.","type":"string","maxLength":4096};
 
 function validate41(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GetFileHistory" */;
+/*# sourceURL="spec://export/ListFiles" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.path === undefined){
+data.path = "";
+}
+if(data.depth === undefined){
+data.depth = 1;
+}
 let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.path === undefined) && (missing0 = "path"))){
+if(((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
 validate41.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -3300,8 +3145,8 @@ if(typeof data0 !== "string"){
 validate41.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("file_history" !== data0){
-validate41.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "file_history"},message:"must be equal to constant"}];
+if("list_files" !== data0){
+validate41.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "list_files"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -3363,31 +3208,44 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.path !== undefined){
 let data3 = data.path;
 const _errs9 = errors;
-if(errors === _errs9){
+const _errs10 = errors;
+if(errors === _errs10){
 if(typeof data3 === "string"){
 if(data3.length > 4096 && func2(data3) > 4096){
-validate41.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
-return false;
-}
-else {
-if(data3.length < 1){
-validate41.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate41.errors = [{instancePath:instancePath+"/path",schemaPath:"spec://protocol/#/$defs/WorkspacePath/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 }
-}
 else {
-validate41.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate41.errors = [{instancePath:instancePath+"/path",schemaPath:"spec://protocol/#/$defs/WorkspacePath/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 var valid0 = _errs9 === errors;
+if(valid0){
+let data4 = data.depth;
+const _errs12 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+validate41.errors = [{instancePath:instancePath+"/depth",schemaPath:"#/properties/depth/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs12){
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 > 10 || isNaN(data4)){
+validate41.errors = [{instancePath:instancePath+"/depth",schemaPath:"#/properties/depth/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10},message:"must be <= 10"}];
+return false;
 }
 else {
-var valid0 = true;
+if(data4 < 1 || isNaN(data4)){
+validate41.errors = [{instancePath:instancePath+"/depth",schemaPath:"#/properties/depth/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs12 === errors;
 }
 }
 }
@@ -3403,18 +3261,17 @@ validate41.errors = vErrors;
 return errors === 0;
 }
 
-export const GetFileAtIteration = validate42;
-const schema96 = {"description":"Reads a stored version of a file.","type":"object","properties":{"type":{"type":"string","const":"file_at_iteration"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Version to read, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["type","sessionId","path","iteration"],"$id":"spec://export/GetFileAtIteration"};
-const schema99 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
+export const ReadFile = validate42;
+const schema93 = {"description":"Reads the current content of a file in the session's workspace.","type":"object","properties":{"type":{"type":"string","const":"read_file"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1}},"required":["type","sessionId","path"],"$id":"spec://export/ReadFile"};
 
 function validate42(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GetFileAtIteration" */;
+/*# sourceURL="spec://export/ReadFile" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.path === undefined) && (missing0 = "path"))) || ((data.iteration === undefined) && (missing0 = "iteration"))){
+if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.path === undefined) && (missing0 = "path"))){
 validate42.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -3426,8 +3283,8 @@ if(typeof data0 !== "string"){
 validate42.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("file_at_iteration" !== data0){
-validate42.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "file_at_iteration"},message:"must be equal to constant"}];
+if("read_file" !== data0){
+validate42.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "read_file"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -3515,29 +3372,6 @@ var valid0 = _errs9 === errors;
 else {
 var valid0 = true;
 }
-if(valid0){
-if(data.iteration !== undefined){
-let data4 = data.iteration;
-const _errs11 = errors;
-const _errs12 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate42.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs12){
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 < 1 || isNaN(data4)){
-validate42.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-var valid0 = _errs11 === errors;
-}
-else {
-var valid0 = true;
-}
-}
 }
 }
 }
@@ -3552,17 +3386,17 @@ validate42.errors = vErrors;
 return errors === 0;
 }
 
-export const RestoreFile = validate43;
-const schema100 = {"description":"Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails\nwith `TURN_IN_PROGRESS` while a turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.","type":"object","properties":{"type":{"type":"string","const":"restore_file"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Version to restore, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["type","sessionId","path","iteration"],"$id":"spec://export/RestoreFile"};
+export const GetFileHistory = validate43;
+const schema96 = {"description":"Lists the stored versions of a file, oldest first. Deleted files keep their versions. Files that `file_changed` does\nnot report have none.","type":"object","properties":{"type":{"type":"string","const":"file_history"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1}},"required":["type","sessionId","path"],"$id":"spec://export/GetFileHistory"};
 
 function validate43(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RestoreFile" */;
+/*# sourceURL="spec://export/GetFileHistory" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.path === undefined) && (missing0 = "path"))) || ((data.iteration === undefined) && (missing0 = "iteration"))){
+if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.path === undefined) && (missing0 = "path"))){
 validate43.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -3574,8 +3408,8 @@ if(typeof data0 !== "string"){
 validate43.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("restore_file" !== data0){
-validate43.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "restore_file"},message:"must be equal to constant"}];
+if("file_history" !== data0){
+validate43.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "file_history"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -3663,29 +3497,6 @@ var valid0 = _errs9 === errors;
 else {
 var valid0 = true;
 }
-if(valid0){
-if(data.iteration !== undefined){
-let data4 = data.iteration;
-const _errs11 = errors;
-const _errs12 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate43.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs12){
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 < 1 || isNaN(data4)){
-validate43.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-var valid0 = _errs11 === errors;
-}
-else {
-var valid0 = true;
-}
-}
 }
 }
 }
@@ -3700,18 +3511,18 @@ validate43.errors = vErrors;
 return errors === 0;
 }
 
-export const RewindSession = validate44;
-const schema104 = {"description":"Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does\nnot remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all\nevents. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no such turn.","type":"object","properties":{"type":{"type":"string","const":"rewind_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["type","sessionId","turnId"],"$id":"spec://export/RewindSession"};
-const schema107 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+export const GetFileAtIteration = validate44;
+const schema99 = {"description":"Reads a stored version of a file.","type":"object","properties":{"type":{"type":"string","const":"file_at_iteration"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Version to read, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["type","sessionId","path","iteration"],"$id":"spec://export/GetFileAtIteration"};
+const schema102 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
 
 function validate44(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RewindSession" */;
+/*# sourceURL="spec://export/GetFileAtIteration" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.turnId === undefined) && (missing0 = "turnId"))){
+if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.path === undefined) && (missing0 = "path"))) || ((data.iteration === undefined) && (missing0 = "iteration"))){
 validate44.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -3723,8 +3534,8 @@ if(typeof data0 !== "string"){
 validate44.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("rewind_session" !== data0){
-validate44.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "rewind_session"},message:"must be equal to constant"}];
+if("file_at_iteration" !== data0){
+validate44.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "file_at_iteration"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -3786,22 +3597,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.turnId !== undefined){
-let data3 = data.turnId;
+if(data.path !== undefined){
+let data3 = data.path;
 const _errs9 = errors;
-const _errs10 = errors;
+if(errors === _errs9){
 if(typeof data3 === "string"){
-func5(data3, data, "turnId");
+if(data3.length > 4096 && func2(data3) > 4096){
+validate44.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
 }
-if(errors === _errs10){
-if(typeof data3 === "string"){
-if(!pattern0.test(data3)){
-validate44.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+else {
+if(data3.length < 1){
+validate44.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
+}
 else {
-validate44.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate44.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3809,6 +3622,29 @@ var valid0 = _errs9 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.iteration !== undefined){
+let data4 = data.iteration;
+const _errs11 = errors;
+const _errs12 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+validate44.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs12){
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 < 1 || isNaN(data4)){
+validate44.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -3824,21 +3660,17 @@ validate44.errors = vErrors;
 return errors === 0;
 }
 
-export const ManageMembers = validate45;
-const schema108 = {"description":"Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.\nOnly an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).\nAn API key, or a member with a custom role, must have all permissions of the role that is assigned, and of the member\nwho is changed or removed.","type":"object","properties":{"type":{"type":"string","const":"manage_members"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"action":{"description":"Operation to perform. `list` changes nothing.","type":"string","enum":["list","add","set_role","remove"]},"userId":{"description":"User to add, change or remove. Required unless `action` is `list`.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role to assign. `add` and `set_role` require either `role` or `customRole`.","$ref":"spec://protocol/#/$defs/Role"},"customRole":{"description":"Custom role to assign, in place of `role`. The caller must have all of its permissions.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["type","action"],"$id":"spec://export/ManageMembers"};
-const schema110 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
-const schema111 = {"description":"Role of a member in a tenant.","type":"string","enum":["owner","admin","billing_admin","member","viewer"]};
-const schema112 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
-const pattern27 = new RegExp("^[a-z][a-z0-9_-]*$", "");
+export const RestoreFile = validate45;
+const schema103 = {"description":"Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails\nwith `TURN_IN_PROGRESS` while a turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.","type":"object","properties":{"type":{"type":"string","const":"restore_file"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Version to restore, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["type","sessionId","path","iteration"],"$id":"spec://export/RestoreFile"};
 
 function validate45(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ManageMembers" */;
+/*# sourceURL="spec://export/RestoreFile" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((data.type === undefined) && (missing0 = "type")) || ((data.action === undefined) && (missing0 = "action"))){
+if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.path === undefined) && (missing0 = "path"))) || ((data.iteration === undefined) && (missing0 = "iteration"))){
 validate45.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -3850,8 +3682,8 @@ if(typeof data0 !== "string"){
 validate45.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("manage_members" !== data0){
-validate45.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "manage_members"},message:"must be equal to constant"}];
+if("restore_file" !== data0){
+validate45.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "restore_file"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -3888,16 +3720,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.action !== undefined){
-let data2 = data.action;
+if(data.sessionId !== undefined){
+let data2 = data.sessionId;
 const _errs6 = errors;
-if(typeof data2 !== "string"){
-validate45.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+const _errs7 = errors;
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern0.test(data2)){
+validate45.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
-if(!((((data2 === "list") || (data2 === "add")) || (data2 === "set_role")) || (data2 === "remove"))){
-validate45.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/enum",keyword:"enum",params:{allowedValues: schema108.properties.action.enum},message:"must be equal to one of the allowed values"}];
+}
+else {
+validate45.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
+}
 }
 var valid0 = _errs6 === errors;
 }
@@ -3905,84 +3745,53 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.userId !== undefined){
-let data3 = data.userId;
-const _errs8 = errors;
+if(data.path !== undefined){
+let data3 = data.path;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(data3.length > 255 && func2(data3) > 255){
-validate45.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+if(data3.length > 4096 && func2(data3) > 4096){
+validate45.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate45.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate45.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate45.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate45.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = _errs9 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.role !== undefined){
-let data4 = data.role;
+if(data.iteration !== undefined){
+let data4 = data.iteration;
 const _errs11 = errors;
-if(typeof data4 !== "string"){
-validate45.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/Role/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+const _errs12 = errors;
+if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+validate45.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(!(((((data4 === "owner") || (data4 === "admin")) || (data4 === "billing_admin")) || (data4 === "member")) || (data4 === "viewer"))){
-validate45.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/Role/enum",keyword:"enum",params:{allowedValues: schema111.enum},message:"must be equal to one of the allowed values"}];
+if(errors === _errs12){
+if((typeof data4 == "number") && (isFinite(data4))){
+if(data4 < 1 || isNaN(data4)){
+validate45.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
+}
+}
 }
 var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
-}
-if(valid0){
-if(data.customRole !== undefined){
-let data5 = data.customRole;
-const _errs14 = errors;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data5 === "string"){
-if(!pattern27.test(data5)){
-validate45.errors = [{instancePath:instancePath+"/customRole",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
-if(data5.length > 64 && func2(data5) > 64){
-validate45.errors = [{instancePath:instancePath+"/customRole",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data5.length < 1){
-validate45.errors = [{instancePath:instancePath+"/customRole",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate45.errors = [{instancePath:instancePath+"/customRole",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs14 === errors;
-}
-else {
-var valid0 = true;
-}
 }
 }
 }
@@ -3999,20 +3808,18 @@ validate45.errors = vErrors;
 return errors === 0;
 }
 
-export const WatchSessions = validate46;
-const schema113 = {"description":"Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state\nfollows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,\nqueued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live\nchanges follow. No change is lost in between.\n\nSend the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted\nsessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,\n`session_unarchived` and `session_deleted`.","type":"object","properties":{"type":{"type":"string","const":"watch_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"recent":{"description":"Number of most recently updated sessions to report at first, in addition to those at work. Archived ones are omitted.\n`list_sessions` returns older ones.","type":"integer","minimum":0,"maximum":200,"default":50}},"required":["type"],"$id":"spec://export/WatchSessions"};
+export const RewindSession = validate46;
+const schema107 = {"description":"Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does\nnot remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all\nevents. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no such turn.","type":"object","properties":{"type":{"type":"string","const":"rewind_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["type","sessionId","turnId"],"$id":"spec://export/RewindSession"};
+const schema110 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/WatchSessions" */;
+/*# sourceURL="spec://export/RewindSession" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.recent === undefined){
-data.recent = 50;
-}
 let missing0;
-if((data.type === undefined) && (missing0 = "type")){
+if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.turnId === undefined) && (missing0 = "turnId"))){
 validate46.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -4024,8 +3831,8 @@ if(typeof data0 !== "string"){
 validate46.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("watch_sessions" !== data0){
-validate46.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "watch_sessions"},message:"must be equal to constant"}];
+if("rewind_session" !== data0){
+validate46.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "rewind_session"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -4062,27 +3869,56 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data2 = data.recent;
+if(data.sessionId !== undefined){
+let data2 = data.sessionId;
 const _errs6 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate46.errors = [{instancePath:instancePath+"/recent",schemaPath:"#/properties/recent/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+const _errs7 = errors;
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern0.test(data2)){
+validate46.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
-if(errors === _errs6){
-if((typeof data2 == "number") && (isFinite(data2))){
-if(data2 > 200 || isNaN(data2)){
-validate46.errors = [{instancePath:instancePath+"/recent",schemaPath:"#/properties/recent/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
-return false;
 }
 else {
-if(data2 < 0 || isNaN(data2)){
-validate46.errors = [{instancePath:instancePath+"/recent",schemaPath:"#/properties/recent/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate46.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
-}
 }
 }
 var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.turnId !== undefined){
+let data3 = data.turnId;
+const _errs9 = errors;
+const _errs10 = errors;
+if(typeof data3 === "string"){
+func5(data3, data, "turnId");
+}
+if(errors === _errs10){
+if(typeof data3 === "string"){
+if(!pattern0.test(data3)){
+validate46.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate46.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -4096,17 +3932,21 @@ validate46.errors = vErrors;
 return errors === 0;
 }
 
-export const UnwatchSessions = validate47;
-const schema115 = {"description":"Ends the subscription of `watch_sessions`. Has no effect if there is none.","type":"object","properties":{"type":{"type":"string","const":"unwatch_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"}},"required":["type"],"$id":"spec://export/UnwatchSessions"};
+export const ManageMembers = validate47;
+const schema111 = {"description":"Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.\nOnly an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).\nAn API key, or a member with a custom role, must have all permissions of the role that is assigned, and of the member\nwho is changed or removed.","type":"object","properties":{"type":{"type":"string","const":"manage_members"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"action":{"description":"Operation to perform. `list` changes nothing.","type":"string","enum":["list","add","set_role","remove"]},"userId":{"description":"User to add, change or remove. Required unless `action` is `list`.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role to assign. `add` and `set_role` require either `role` or `customRole`.","$ref":"spec://protocol/#/$defs/Role"},"customRole":{"description":"Custom role to assign, in place of `role`. The caller must have all of its permissions.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["type","action"],"$id":"spec://export/ManageMembers"};
+const schema113 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
+const schema114 = {"description":"Role of a member in a tenant.","type":"string","enum":["owner","admin","billing_admin","member","viewer"]};
+const schema115 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const pattern29 = new RegExp("^[a-z][a-z0-9_-]*$", "");
 
 function validate47(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/UnwatchSessions" */;
+/*# sourceURL="spec://export/ManageMembers" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((data.type === undefined) && (missing0 = "type")){
+if(((data.type === undefined) && (missing0 = "type")) || ((data.action === undefined) && (missing0 = "action"))){
 validate47.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -4118,8 +3958,8 @@ if(typeof data0 !== "string"){
 validate47.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("unwatch_sessions" !== data0){
-validate47.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "unwatch_sessions"},message:"must be equal to constant"}];
+if("manage_members" !== data0){
+validate47.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "manage_members"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -4155,6 +3995,106 @@ var valid0 = _errs3 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.action !== undefined){
+let data2 = data.action;
+const _errs6 = errors;
+if(typeof data2 !== "string"){
+validate47.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((data2 === "list") || (data2 === "add")) || (data2 === "set_role")) || (data2 === "remove"))){
+validate47.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/enum",keyword:"enum",params:{allowedValues: schema111.properties.action.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.userId !== undefined){
+let data3 = data.userId;
+const _errs8 = errors;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(data3.length > 255 && func2(data3) > 255){
+validate47.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate47.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate47.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.role !== undefined){
+let data4 = data.role;
+const _errs11 = errors;
+if(typeof data4 !== "string"){
+validate47.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/Role/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((((data4 === "owner") || (data4 === "admin")) || (data4 === "billing_admin")) || (data4 === "member")) || (data4 === "viewer"))){
+validate47.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/Role/enum",keyword:"enum",params:{allowedValues: schema114.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.customRole !== undefined){
+let data5 = data.customRole;
+const _errs14 = errors;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data5 === "string"){
+if(!pattern29.test(data5)){
+validate47.errors = [{instancePath:instancePath+"/customRole",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
+return false;
+}
+else {
+if(data5.length > 64 && func2(data5) > 64){
+validate47.errors = [{instancePath:instancePath+"/customRole",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data5.length < 1){
+validate47.errors = [{instancePath:instancePath+"/customRole",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate47.errors = [{instancePath:instancePath+"/customRole",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
 }
 }
 }
@@ -4167,17 +4107,20 @@ validate47.errors = vErrors;
 return errors === 0;
 }
 
-export const ChangeQueuedTurn = validate48;
-const schema117 = {"description":"Changes the text of a queued turn, or moves the turn within the queue. Fails with `TURN_NOT_QUEUED` and changes nothing if the turn\nhas started in the meantime.","type":"object","properties":{"type":{"type":"string","const":"change_queued_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The queued turn.","$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"New prompt. By default the prompt stays the same. Attachments always do.","$ref":"spec://protocol/#/$defs/Prompt"},"position":{"description":"New position in the queue, starting at 1. A position beyond the end moves the turn to the end. Turns that interrupt the running one\nstay at the front. By default the position stays the same.","type":"integer","minimum":1}},"required":["type","sessionId","turnId"],"$id":"spec://export/ChangeQueuedTurn"};
+export const WatchSessions = validate48;
+const schema116 = {"description":"Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state\nfollows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,\nqueued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live\nchanges follow. No change is lost in between.\n\nSend the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted\nsessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,\n`session_unarchived` and `session_deleted`.","type":"object","properties":{"type":{"type":"string","const":"watch_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"recent":{"description":"Number of most recently updated sessions to report at first, in addition to those at work. Archived ones are omitted.\n`list_sessions` returns older ones.","type":"integer","minimum":0,"maximum":200,"default":50}},"required":["type"],"$id":"spec://export/WatchSessions"};
 
 function validate48(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ChangeQueuedTurn" */;
+/*# sourceURL="spec://export/WatchSessions" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.recent === undefined){
+data.recent = 50;
+}
 let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.turnId === undefined) && (missing0 = "turnId"))){
+if((data.type === undefined) && (missing0 = "type")){
 validate48.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -4189,8 +4132,8 @@ if(typeof data0 !== "string"){
 validate48.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("change_queued_turn" !== data0){
-validate48.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "change_queued_turn"},message:"must be equal to constant"}];
+if("watch_sessions" !== data0){
+validate48.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "watch_sessions"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -4227,107 +4170,27 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.sessionId !== undefined){
-let data2 = data.sessionId;
+let data2 = data.recent;
 const _errs6 = errors;
-const _errs7 = errors;
-if(typeof data2 === "string"){
-func5(data2, data, "sessionId");
-}
-if(errors === _errs7){
-if(typeof data2 === "string"){
-if(!pattern0.test(data2)){
-validate48.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate48.errors = [{instancePath:instancePath+"/recent",schemaPath:"#/properties/recent/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
+if(errors === _errs6){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 > 200 || isNaN(data2)){
+validate48.errors = [{instancePath:instancePath+"/recent",schemaPath:"#/properties/recent/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+return false;
 }
 else {
-validate48.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(data2 < 0 || isNaN(data2)){
+validate48.errors = [{instancePath:instancePath+"/recent",schemaPath:"#/properties/recent/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
+}
+}
 }
 }
 var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.turnId !== undefined){
-let data3 = data.turnId;
-const _errs9 = errors;
-const _errs10 = errors;
-if(typeof data3 === "string"){
-func5(data3, data, "turnId");
-}
-if(errors === _errs10){
-if(typeof data3 === "string"){
-if(!pattern0.test(data3)){
-validate48.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-else {
-validate48.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs9 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.text !== undefined){
-let data4 = data.text;
-const _errs12 = errors;
-const _errs13 = errors;
-if(errors === _errs13){
-if(typeof data4 === "string"){
-if(data4.length > 100000 && func2(data4) > 100000){
-validate48.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
-return false;
-}
-else {
-if(data4.length < 1){
-validate48.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate48.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.position !== undefined){
-let data5 = data.position;
-const _errs15 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-validate48.errors = [{instancePath:instancePath+"/position",schemaPath:"#/properties/position/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs15){
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 < 1 || isNaN(data5)){
-validate48.errors = [{instancePath:instancePath+"/position",schemaPath:"#/properties/position/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-var valid0 = _errs15 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
 }
 }
 }
@@ -4341,17 +4204,17 @@ validate48.errors = vErrors;
 return errors === 0;
 }
 
-export const WithdrawTurn = validate49;
-const schema122 = {"description":"Withdraws a queued turn, and releases the credits reserved for it. The agent never receives it. Once the turns before it have ended,\n`turn_started` and `turn_stopped` with `withdrawn: true` close it in the log. Fails with `TURN_NOT_QUEUED` and changes nothing if the\nturn has started in the meantime; `stop_turn` stops it then.","type":"object","properties":{"type":{"type":"string","const":"withdraw_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The queued turn.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["type","sessionId","turnId"],"$id":"spec://export/WithdrawTurn"};
+export const UnwatchSessions = validate49;
+const schema118 = {"description":"Ends the subscription of `watch_sessions`. Has no effect if there is none.","type":"object","properties":{"type":{"type":"string","const":"unwatch_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"}},"required":["type"],"$id":"spec://export/UnwatchSessions"};
 
 function validate49(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/WithdrawTurn" */;
+/*# sourceURL="spec://export/UnwatchSessions" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.turnId === undefined) && (missing0 = "turnId"))){
+if((data.type === undefined) && (missing0 = "type")){
 validate49.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -4363,8 +4226,8 @@ if(typeof data0 !== "string"){
 validate49.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("withdraw_turn" !== data0){
-validate49.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "withdraw_turn"},message:"must be equal to constant"}];
+if("unwatch_sessions" !== data0){
+validate49.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "unwatch_sessions"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -4400,58 +4263,6 @@ var valid0 = _errs3 === errors;
 else {
 var valid0 = true;
 }
-if(valid0){
-if(data.sessionId !== undefined){
-let data2 = data.sessionId;
-const _errs6 = errors;
-const _errs7 = errors;
-if(typeof data2 === "string"){
-func5(data2, data, "sessionId");
-}
-if(errors === _errs7){
-if(typeof data2 === "string"){
-if(!pattern0.test(data2)){
-validate49.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-else {
-validate49.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.turnId !== undefined){
-let data3 = data.turnId;
-const _errs9 = errors;
-const _errs10 = errors;
-if(typeof data3 === "string"){
-func5(data3, data, "turnId");
-}
-if(errors === _errs10){
-if(typeof data3 === "string"){
-if(!pattern0.test(data3)){
-validate49.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-else {
-validate49.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs9 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
 }
 }
 }
@@ -4464,17 +4275,17 @@ validate49.errors = vErrors;
 return errors === 0;
 }
 
-export const SetMode = validate50;
-const schema126 = {"description":"Changes the mode of the session's agent. Starts the agent if necessary. The reply is sent once the agent has confirmed the change,\nwhich `settings.updated` reports. Fails with `INVALID_MESSAGE` if the agent does not have the mode.","type":"object","properties":{"type":{"type":"string","const":"set_mode"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"modeId":{"description":"The new mode, one of those in `settings.updated`.","type":"string","minLength":1,"maxLength":256}},"required":["type","sessionId","modeId"],"$id":"spec://export/SetMode"};
+export const ChangeQueuedTurn = validate50;
+const schema120 = {"description":"Changes the text of a queued turn, or moves the turn within the queue. Fails with `TURN_NOT_QUEUED` and changes nothing if the turn\nhas started in the meantime.","type":"object","properties":{"type":{"type":"string","const":"change_queued_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The queued turn.","$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"New prompt. By default the prompt stays the same. Attachments always do.","$ref":"spec://protocol/#/$defs/Prompt"},"position":{"description":"New position in the queue, starting at 1. A position beyond the end moves the turn to the end. Turns that interrupt the running one\nstay at the front. By default the position stays the same.","type":"integer","minimum":1}},"required":["type","sessionId","turnId"],"$id":"spec://export/ChangeQueuedTurn"};
 
 function validate50(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SetMode" */;
+/*# sourceURL="spec://export/ChangeQueuedTurn" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.modeId === undefined) && (missing0 = "modeId"))){
+if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.turnId === undefined) && (missing0 = "turnId"))){
 validate50.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -4486,8 +4297,8 @@ if(typeof data0 !== "string"){
 validate50.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("set_mode" !== data0){
-validate50.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "set_mode"},message:"must be equal to constant"}];
+if("change_queued_turn" !== data0){
+validate50.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "change_queued_turn"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -4549,24 +4360,22 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.modeId !== undefined){
-let data3 = data.modeId;
+if(data.turnId !== undefined){
+let data3 = data.turnId;
 const _errs9 = errors;
-if(errors === _errs9){
+const _errs10 = errors;
 if(typeof data3 === "string"){
-if(data3.length > 256 && func2(data3) > 256){
-validate50.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
-return false;
+func5(data3, data, "turnId");
 }
-else {
-if(data3.length < 1){
-validate50.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+if(errors === _errs10){
+if(typeof data3 === "string"){
+if(!pattern0.test(data3)){
+validate50.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
-}
 }
 }
 else {
-validate50.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate50.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4574,6 +4383,57 @@ var valid0 = _errs9 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.text !== undefined){
+let data4 = data.text;
+const _errs12 = errors;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data4 === "string"){
+if(data4.length > 100000 && func2(data4) > 100000){
+validate50.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
+validate50.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate50.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.position !== undefined){
+let data5 = data.position;
+const _errs15 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+validate50.errors = [{instancePath:instancePath+"/position",schemaPath:"#/properties/position/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs15){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 < 1 || isNaN(data5)){
+validate50.errors = [{instancePath:instancePath+"/position",schemaPath:"#/properties/position/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -4589,17 +4449,17 @@ validate50.errors = vErrors;
 return errors === 0;
 }
 
-export const SetOption = validate51;
-const schema129 = {"description":"Changes an option of the session's agent. Otherwise like `set_mode`. Fails with `INVALID_MESSAGE` if the agent does not have the\noption, or if the value is not valid for it.","type":"object","properties":{"type":{"type":"string","const":"set_option"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"optionId":{"description":"The option, one of those in `settings.updated`.","type":"string","minLength":1,"maxLength":256},"value":{"description":"The new value: one of the option's `choices`, or true or false.","anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}},"required":["type","sessionId","optionId","value"],"$id":"spec://export/SetOption"};
+export const WithdrawTurn = validate51;
+const schema125 = {"description":"Withdraws a queued turn, and releases the credits reserved for it. The agent never receives it. Once the turns before it have ended,\n`turn_started` and `turn_stopped` with `withdrawn: true` close it in the log. Fails with `TURN_NOT_QUEUED` and changes nothing if the\nturn has started in the meantime; `stop_turn` stops it then.","type":"object","properties":{"type":{"type":"string","const":"withdraw_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The queued turn.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["type","sessionId","turnId"],"$id":"spec://export/WithdrawTurn"};
 
 function validate51(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SetOption" */;
+/*# sourceURL="spec://export/WithdrawTurn" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.optionId === undefined) && (missing0 = "optionId"))) || ((data.value === undefined) && (missing0 = "value"))){
+if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.turnId === undefined) && (missing0 = "turnId"))){
 validate51.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -4611,8 +4471,8 @@ if(typeof data0 !== "string"){
 validate51.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if("set_option" !== data0){
-validate51.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "set_option"},message:"must be equal to constant"}];
+if("withdraw_turn" !== data0){
+validate51.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "withdraw_turn"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -4674,24 +4534,272 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.turnId !== undefined){
+let data3 = data.turnId;
+const _errs9 = errors;
+const _errs10 = errors;
+if(typeof data3 === "string"){
+func5(data3, data, "turnId");
+}
+if(errors === _errs10){
+if(typeof data3 === "string"){
+if(!pattern0.test(data3)){
+validate51.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate51.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate51.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate51.errors = vErrors;
+return errors === 0;
+}
+
+export const SetMode = validate52;
+const schema129 = {"description":"Changes the mode of the session's agent. Starts the agent if necessary. The reply is sent once the agent has confirmed the change,\nwhich `settings.updated` reports. Fails with `INVALID_MESSAGE` if the agent does not have the mode.","type":"object","properties":{"type":{"type":"string","const":"set_mode"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"modeId":{"description":"The new mode, one of those in `settings.updated`.","type":"string","minLength":1,"maxLength":256}},"required":["type","sessionId","modeId"],"$id":"spec://export/SetMode"};
+
+function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SetMode" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.modeId === undefined) && (missing0 = "modeId"))){
+validate52.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate52.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("set_mode" !== data0){
+validate52.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "set_mode"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ref !== undefined){
+let data1 = data.ref;
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 64 && func2(data1) > 64){
+validate52.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate52.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate52.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data2 = data.sessionId;
+const _errs6 = errors;
+const _errs7 = errors;
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern0.test(data2)){
+validate52.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate52.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.modeId !== undefined){
+let data3 = data.modeId;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(data3.length > 256 && func2(data3) > 256){
+validate52.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate52.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate52.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate52.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate52.errors = vErrors;
+return errors === 0;
+}
+
+export const SetOption = validate53;
+const schema132 = {"description":"Changes an option of the session's agent. Otherwise like `set_mode`. Fails with `INVALID_MESSAGE` if the agent does not have the\noption, or if the value is not valid for it.","type":"object","properties":{"type":{"type":"string","const":"set_option"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"optionId":{"description":"The option, one of those in `settings.updated`.","type":"string","minLength":1,"maxLength":256},"value":{"description":"The new value: one of the option's `choices`, or true or false.","anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}},"required":["type","sessionId","optionId","value"],"$id":"spec://export/SetOption"};
+
+function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SetOption" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.optionId === undefined) && (missing0 = "optionId"))) || ((data.value === undefined) && (missing0 = "value"))){
+validate53.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate53.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("set_option" !== data0){
+validate53.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "set_option"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ref !== undefined){
+let data1 = data.ref;
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data1 === "string"){
+if(data1.length > 64 && func2(data1) > 64){
+validate53.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate53.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate53.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data2 = data.sessionId;
+const _errs6 = errors;
+const _errs7 = errors;
+if(typeof data2 === "string"){
+func5(data2, data, "sessionId");
+}
+if(errors === _errs7){
+if(typeof data2 === "string"){
+if(!pattern0.test(data2)){
+validate53.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate53.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.optionId !== undefined){
 let data3 = data.optionId;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
 if(data3.length > 256 && func2(data3) > 256){
-validate51.errors = [{instancePath:instancePath+"/optionId",schemaPath:"#/properties/optionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate53.errors = [{instancePath:instancePath+"/optionId",schemaPath:"#/properties/optionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate51.errors = [{instancePath:instancePath+"/optionId",schemaPath:"#/properties/optionId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate53.errors = [{instancePath:instancePath+"/optionId",schemaPath:"#/properties/optionId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate51.errors = [{instancePath:instancePath+"/optionId",schemaPath:"#/properties/optionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate53.errors = [{instancePath:instancePath+"/optionId",schemaPath:"#/properties/optionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4758,7 +4866,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate51.errors = vErrors;
+validate53.errors = vErrors;
 return false;
 }
 else {
@@ -4784,29 +4892,29 @@ var valid0 = true;
 }
 }
 else {
-validate51.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate53.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate51.errors = vErrors;
+validate53.errors = vErrors;
 return errors === 0;
 }
 
-export const JoinRoom = validate52;
-const schema133 = {"description":"Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client\nsubscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.\n\nFails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with\n`JOIN_DENIED` for the inbox of another member.","type":"object","properties":{"type":{"type":"string","const":"join_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"afterSeq":{"description":"Sequence number of the last event that the client has received. Without it, only new events follow.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"Epoch of the log that `afterSeq` refers to.","$ref":"spec://protocol/#/$defs/Epoch"},"events":{"description":"Names of the events to receive; the room's `defaultSubscriptions` by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId"],"$id":"spec://export/JoinRoom"};
-const schema135 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]*|inbox:.+)$"};
-const pattern34 = new RegExp("^([a-z0-9._-]*|inbox:.+)$", "");
-const schema138 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema139 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
-const pattern35 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
+export const JoinRoom = validate54;
+const schema136 = {"description":"Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client\nsubscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.\n\nFails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with\n`JOIN_DENIED` for the inbox of another member.","type":"object","properties":{"type":{"type":"string","const":"join_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"afterSeq":{"description":"Sequence number of the last event that the client has received. Without it, only new events follow.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"Epoch of the log that `afterSeq` refers to.","$ref":"spec://protocol/#/$defs/Epoch"},"events":{"description":"Names of the events to receive; the room's `defaultSubscriptions` by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId"],"$id":"spec://export/JoinRoom"};
+const schema138 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]*|inbox:.+)$"};
+const pattern36 = new RegExp("^([a-z0-9._-]*|inbox:.+)$", "");
+const schema141 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema142 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const pattern37 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
 
-function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 100){
-validate53.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+validate55.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
@@ -4818,25 +4926,25 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-validate53.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
+if(!pattern37.test(data0)){
+validate55.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func2(data0) > 64){
-validate53.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate55.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate53.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate55.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate53.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate55.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4848,16 +4956,16 @@ break;
 }
 }
 else {
-validate53.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate55.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate53.errors = vErrors;
+validate55.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate54(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/JoinRoom" */;
 let vErrors = null;
 let errors = 0;
@@ -4865,7 +4973,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.type === undefined) && (missing0 = "type")) || ((data.roomId === undefined) && (missing0 = "roomId"))){
-validate52.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate54.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -4873,11 +4981,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate52.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate54.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("join_room" !== data0){
-validate52.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "join_room"},message:"must be equal to constant"}];
+validate54.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "join_room"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -4893,18 +5001,18 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 64 && func2(data1) > 64){
-validate52.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate54.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate52.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate54.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate52.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate54.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4920,25 +5028,25 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern34.test(data2)){
-validate52.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
+if(!pattern36.test(data2)){
+validate54.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 261 && func2(data2) > 261){
-validate52.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
+validate54.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate52.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate54.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate52.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate54.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4953,13 +5061,13 @@ let data3 = data.afterSeq;
 const _errs9 = errors;
 const _errs10 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate52.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate54.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs10){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 < 0 || isNaN(data3)){
-validate52.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate54.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -4977,18 +5085,18 @@ const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(data4.length > 64 && func2(data4) > 64){
-validate52.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate54.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data4.length < 1){
-validate52.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate54.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate52.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate54.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5000,8 +5108,8 @@ var valid0 = true;
 if(valid0){
 if(data.events !== undefined){
 const _errs15 = errors;
-if(!(validate53(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
-vErrors = vErrors === null ? validate53.errors : vErrors.concat(validate53.errors);
+if(!(validate55(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
+vErrors = vErrors === null ? validate55.errors : vErrors.concat(validate55.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs15 === errors;
@@ -5017,18 +5125,18 @@ var valid0 = true;
 }
 }
 else {
-validate52.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate54.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate52.errors = vErrors;
+validate54.errors = vErrors;
 return errors === 0;
 }
 
-export const LeaveRoom = validate55;
-const schema140 = {"description":"Leaves a room. Has no effect if the connection has not joined it.","type":"object","properties":{"type":{"type":"string","const":"leave_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"}},"required":["type","roomId"],"$id":"spec://export/LeaveRoom"};
+export const LeaveRoom = validate57;
+const schema143 = {"description":"Leaves a room. Has no effect if the connection has not joined it.","type":"object","properties":{"type":{"type":"string","const":"leave_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"}},"required":["type","roomId"],"$id":"spec://export/LeaveRoom"};
 
-function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/LeaveRoom" */;
 let vErrors = null;
 let errors = 0;
@@ -5036,7 +5144,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.type === undefined) && (missing0 = "type")) || ((data.roomId === undefined) && (missing0 = "roomId"))){
-validate55.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate57.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5044,11 +5152,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate55.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate57.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("leave_room" !== data0){
-validate55.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "leave_room"},message:"must be equal to constant"}];
+validate57.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "leave_room"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -5064,18 +5172,18 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 64 && func2(data1) > 64){
-validate55.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate57.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate55.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate57.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate55.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate57.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5091,25 +5199,25 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern34.test(data2)){
-validate55.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
+if(!pattern36.test(data2)){
+validate57.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 261 && func2(data2) > 261){
-validate55.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
+validate57.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate55.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate57.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate55.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate57.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5123,24 +5231,24 @@ var valid0 = true;
 }
 }
 else {
-validate55.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate57.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate55.errors = vErrors;
+validate57.errors = vErrors;
 return errors === 0;
 }
 
-export const SubscribeRoom = validate56;
-const schema143 = {"description":"Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room.","type":"object","properties":{"type":{"type":"string","const":"subscribe_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"events":{"description":"Names of the events to receive from now on.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId","events"],"$id":"spec://export/SubscribeRoom"};
+export const SubscribeRoom = validate58;
+const schema146 = {"description":"Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room.","type":"object","properties":{"type":{"type":"string","const":"subscribe_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"events":{"description":"Names of the events to receive from now on.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId","events"],"$id":"spec://export/SubscribeRoom"};
 
-function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 100){
-validate57.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+validate59.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
@@ -5152,25 +5260,25 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern35.test(data0)){
-validate57.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
+if(!pattern37.test(data0)){
+validate59.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func2(data0) > 64){
-validate57.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate59.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate57.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate59.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate57.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate59.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5182,16 +5290,16 @@ break;
 }
 }
 else {
-validate57.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate59.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate57.errors = vErrors;
+validate59.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate56(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate58(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SubscribeRoom" */;
 let vErrors = null;
 let errors = 0;
@@ -5199,7 +5307,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.roomId === undefined) && (missing0 = "roomId"))) || ((data.events === undefined) && (missing0 = "events"))){
-validate56.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate58.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5207,11 +5315,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate56.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate58.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("subscribe_room" !== data0){
-validate56.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "subscribe_room"},message:"must be equal to constant"}];
+validate58.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "subscribe_room"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -5227,18 +5335,18 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 64 && func2(data1) > 64){
-validate56.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate58.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate56.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate58.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate56.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate58.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5254,25 +5362,25 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern34.test(data2)){
-validate56.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
+if(!pattern36.test(data2)){
+validate58.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 261 && func2(data2) > 261){
-validate56.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
+validate58.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate56.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate58.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate56.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate58.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5284,8 +5392,8 @@ var valid0 = true;
 if(valid0){
 if(data.events !== undefined){
 const _errs9 = errors;
-if(!(validate57(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
-vErrors = vErrors === null ? validate57.errors : vErrors.concat(validate57.errors);
+if(!(validate59(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
+vErrors = vErrors === null ? validate59.errors : vErrors.concat(validate59.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs9 === errors;
@@ -5299,22 +5407,22 @@ var valid0 = true;
 }
 }
 else {
-validate56.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate58.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate56.errors = vErrors;
+validate58.errors = vErrors;
 return errors === 0;
 }
 
-export const TriggerEvent = validate59;
-const schema148 = {"description":"Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender\nreceives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.\n\nThese messages count towards `triggersPerWindow` instead of `messagesPerWindow`.","type":"object","properties":{"type":{"type":"string","const":"trigger"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"event":{"description":"Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"data":{"description":"Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.","x-max-json-bytes":65536},"meta":{"description":"Additional data, which no schema checks.","type":"object","additionalProperties":true,"x-max-json-bytes":4096},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["type","roomId","event"],"$id":"spec://export/TriggerEvent"};
-const schema151 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
-const schema152 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
-const pattern40 = new RegExp("^[A-Za-z0-9._:/-]*$", "");
-const pattern41 = new RegExp("^[ -~]*$", "");
+export const TriggerEvent = validate61;
+const schema151 = {"description":"Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender\nreceives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.\n\nThese messages count towards `triggersPerWindow` instead of `messagesPerWindow`.","type":"object","properties":{"type":{"type":"string","const":"trigger"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"event":{"description":"Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"data":{"description":"Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.","x-max-json-bytes":65536},"meta":{"description":"Additional data, which no schema checks.","type":"object","additionalProperties":true,"x-max-json-bytes":4096},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["type","roomId","event"],"$id":"spec://export/TriggerEvent"};
+const schema154 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const schema155 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
+const pattern42 = new RegExp("^[A-Za-z0-9._:/-]*$", "");
+const pattern43 = new RegExp("^[ -~]*$", "");
 
-function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate61(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TriggerEvent" */;
 let vErrors = null;
 let errors = 0;
@@ -5322,7 +5430,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.roomId === undefined) && (missing0 = "roomId"))) || ((data.event === undefined) && (missing0 = "event"))){
-validate59.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate61.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5330,11 +5438,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate59.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate61.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("trigger" !== data0){
-validate59.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "trigger"},message:"must be equal to constant"}];
+validate61.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "trigger"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -5350,18 +5458,18 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 64 && func2(data1) > 64){
-validate59.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate61.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate59.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate61.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate59.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate61.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/Ref/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5377,25 +5485,25 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern34.test(data2)){
-validate59.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
+if(!pattern36.test(data2)){
+validate61.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 261 && func2(data2) > 261){
-validate59.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
+validate61.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate59.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate61.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate59.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate61.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5411,25 +5519,25 @@ const _errs9 = errors;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
-if(!pattern40.test(data3)){
-validate59.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
+if(!pattern42.test(data3)){
+validate61.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 64 && func2(data3) > 64){
-validate59.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate61.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate59.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate61.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate59.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate61.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5441,8 +5549,8 @@ var valid0 = true;
 if(valid0){
 if(data.data !== undefined){
 const _errs12 = errors;
-if(func18(data.data) > 65536){
-validate59.errors = [{instancePath:instancePath+"/data",schemaPath:"#/properties/data/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 65536 bytes as JSON"}];
+if(func20(data.data) > 65536){
+validate61.errors = [{instancePath:instancePath+"/data",schemaPath:"#/properties/data/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 65536 bytes as JSON"}];
 return false;
 }
 var valid0 = _errs12 === errors;
@@ -5454,15 +5562,15 @@ if(valid0){
 if(data.meta !== undefined){
 let data5 = data.meta;
 const _errs13 = errors;
-if(func18(data5) > 4096){
-validate59.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 4096 bytes as JSON"}];
+if(func20(data5) > 4096){
+validate61.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 4096 bytes as JSON"}];
 return false;
 }
 if(errors === _errs13){
 if(data5 && typeof data5 == "object" && !Array.isArray(data5)){
 }
 else {
-validate59.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate61.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -5478,25 +5586,25 @@ const _errs16 = errors;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data6 === "string"){
-if(!pattern41.test(data6)){
-validate59.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/pattern",keyword:"pattern",params:{pattern: "^[ -~]*$"},message:"must match pattern \""+"^[ -~]*$"+"\""}];
+if(!pattern43.test(data6)){
+validate61.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/pattern",keyword:"pattern",params:{pattern: "^[ -~]*$"},message:"must match pattern \""+"^[ -~]*$"+"\""}];
 return false;
 }
 else {
 if(data6.length > 64 && func2(data6) > 64){
-validate59.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate61.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data6.length < 1){
-validate59.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate61.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate59.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate61.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5514,10 +5622,10 @@ var valid0 = true;
 }
 }
 else {
-validate59.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate61.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate59.errors = vErrors;
+validate61.errors = vErrors;
 return errors === 0;
 }

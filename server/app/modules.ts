@@ -13,6 +13,7 @@ import { transfersModule } from "../features/import-export/transfers-module.ts";
 import { conversationsModule } from "../features/integrations/conversations-module.ts";
 import { integrationsModule } from "../features/integrations/integrations-module.ts";
 import { notificationsModule } from "../features/notifications/notifications-module.ts";
+import { repositoriesModule } from "../features/repositories/repositories-module.ts";
 import { roomsModule } from "../features/rooms/rooms-module.ts";
 import { settingsModule } from "../features/settings/settings-module.ts";
 import { skillsModule } from "../features/skills/skills-module.ts";
@@ -23,7 +24,6 @@ import { peopleModule } from "../identity/people/people-module.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
 import { createSessionParts } from "../sessions/session-parts.ts";
 import { sessionsModule } from "../sessions/sessions-module.ts";
-import type { SessionsService } from "../sessions/sessions-service.ts";
 import type { ClientCall } from "../transports/websocket/client-call.ts";
 import type { OperatorRequest } from "./commands/operator/operator-command.ts";
 import type { Core } from "./core.ts";
@@ -60,9 +60,9 @@ export async function createModules(core: Core, port: number, connections: () =>
   const jobs = use("jobs", jobsModule, (tenantId) => parts.broadcaster.members(tenantId).size > 0);
   const people = use("people", peopleModule, parts, verifier, identity);
   const settings = use("settings", settingsModule, parts, new ConfigurationRecorder({ storage, log }), shared?.configStore ?? null);
-  const changeRepository: SessionsService["changeRepository"] = (...change) => sessions.sessions.changeRepository(...change);
   // Before skills and credentials, whose provisions add to the files of the repository.
-  const integrations = use("integrations", integrationsModule, parts, changeRepository);
+  const integrations = use("integrations", integrationsModule, parts);
+  const repositories = use("repositories", repositoriesModule, parts);
   const skills = use("skills", skillsModule, parts, settings);
   const credentials = use("credentials", credentialsModule, parts, people, settings);
   const developerTenant = core.config.devMode ? DEVELOPER.tenantId : null;
@@ -89,6 +89,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     sessions,
     credentials,
     integrations,
+    repositories,
     use("conversations", conversationsModule, sessions, people, settings, integrations.service),
     use("billing", billingModule, parts.budgets, catalogue, people),
     skills,

@@ -12,6 +12,9 @@ import { Uploads } from "../files/uploads/uploads.ts";
 import { ActivityFeed } from "./activity/activity-feed.ts";
 import { agentOutdater, type OutdateAgents } from "./agent/outdate-agents.ts";
 import { Provisions } from "./agent/provisions.ts";
+import { Checkpoints } from "./git/checkpoints.ts";
+import { GitSandboxes } from "./git/git-sandboxes.ts";
+import { gitFieldSetter, type SessionGit } from "./git/session-git.ts";
 import { AgentHosts, type HostKeeper } from "./hosting/agent-hosts.ts";
 import { Broadcaster } from "./log/broadcaster.ts";
 import { OwnerCalls } from "./owners/owner-calls.ts";
@@ -43,6 +46,7 @@ export interface SessionParts {
   provisions: Provisions;
   outdateAgents: OutdateAgents;
   hosts: AgentHosts;
+  git: SessionGit;
 }
 
 /** Error sent to the participants of sessions whose events wait for space on the disk. */
@@ -86,6 +90,8 @@ export function createSessionParts(
   provisions.add(async ({ session }) => ({ isolation: sandboxPolicy.isolationOf(session.agentType) }));
   provisions.add(async () => ({ networks: config.webhookNetworks }));
   const hosts = new AgentHosts(storage.layout.root, podium, cluster?.hosts, (message) => log.warn(message));
+  const sandboxes = new GitSandboxes({ layout: storage.layout, policy: sandboxPolicy, log });
+  const checkpoints = new Checkpoints();
   const directory = new SessionDirectory({
     storage,
     gate,
@@ -134,6 +140,7 @@ export function createSessionParts(
     provisions,
     outdateAgents: agentOutdater(directory, gateways, log),
     hosts,
+    git: { sandboxes, checkpoints, setFields: gitFieldSetter(storage, directory, broadcaster) },
   };
 }
 

@@ -1,5 +1,13 @@
 import { randomUUID } from "node:crypto";
-import type { Cost, Session, SessionRepository, SessionStatus } from "../../generated/gateway/types.ts";
+import type {
+  ChangeTotals,
+  Cost,
+  Session,
+  SessionPullRequest,
+  SessionRepository,
+  SessionSource,
+  SessionStatus,
+} from "../../generated/gateway/types.ts";
 
 /**
  * Owner of the keys and sign-ins that a session's agent uses. `shared`: the tenant and the operator. `personal`: its creator before them.
@@ -17,8 +25,12 @@ export interface SessionRecord {
   archived: boolean;
   /** Folder on the client's machine that the session was opened for; null if there is none. */
   readonly cwd: string | null;
-  /** Null if the session began without a repository. */
+  /** The repository that the session has from the tenant's GitHub integration; null if it has none. */
   repository: SessionRepository | null;
+  /** The registered repository that the session began with; null if there is none. */
+  source: SessionSource | null;
+  changes: ChangeTotals | null;
+  pullRequest: SessionPullRequest | null;
   readonly createdBy: string;
   credentialScope: CredentialScope;
   /** Unix milliseconds. */
@@ -38,13 +50,19 @@ export interface SessionRecord {
 
 /** Properties given when a session is created. */
 export type NewSession = Pick<SessionRecord, "agentType" | "name" | "projectId" | "metadata" | "cwd" | "createdBy"> &
-  Partial<Pick<SessionRecord, "repository" | "credentialScope">>;
+  Partial<Pick<SessionRecord, "repository" | "source" | "credentialScope">>;
+
+/** Properties of a session that follow from the state of its repository. */
+export type GitFields = Partial<Pick<SessionRecord, "repository" | "source" | "changes" | "pullRequest">>;
 
 /** Creates the record of a new session. */
 export function newRecord(id: string, session: NewSession, now: number): SessionRecord {
   return {
     id,
     repository: null,
+    source: null,
+    changes: null,
+    pullRequest: null,
     credentialScope: "shared",
     ...session,
     archived: false,
@@ -78,6 +96,9 @@ export function toSession(record: SessionRecord): Session {
     usage: { inputTokens: record.inputTokens, outputTokens: record.outputTokens, cost: record.cost },
     ...(record.cwd === null ? {} : { cwd: record.cwd }),
     ...(record.repository === null ? {} : { repository: record.repository }),
+    ...(record.source === null ? {} : { source: record.source }),
+    ...(record.changes === null ? {} : { changes: record.changes }),
+    ...(record.pullRequest === null ? {} : { pullRequest: record.pullRequest }),
     ...(record.credentialScope === "personal" ? { isPersonal: true } : {}),
   };
 }

@@ -4,7 +4,7 @@ import { CONTAINS_WORDS, foldText } from "../core/storage/fold-text.ts";
 import type { OpenDatabase } from "../core/storage/open-database.ts";
 import type { SqlValue, Statement } from "../core/storage/requests.ts";
 import type { Storage } from "../core/storage/storage.ts";
-import type { SessionChange, SessionRecord } from "./session-record.ts";
+import type { GitFields, SessionChange, SessionRecord } from "./session-record.ts";
 
 /* The table `sessions`. The status and the totals of a session follow from its log: `registry-projection.ts` writes them. */
 
@@ -31,6 +31,9 @@ const RECORD: Columns<SessionRecord> = {
   agentType: "agent_type",
   cwd: "cwd",
   repository: json("repository"),
+  source: json("source"),
+  changes: json("changes"),
+  pullRequest: json("pull_request"),
   createdBy: "created_by",
   credentialScope: "credential_scope",
   createdAt: "created_at",
@@ -158,7 +161,7 @@ export function updateSession(id: string, change: SessionChange, now: number): S
 /** Returns the statement that stores fields that the gateway maintains. The version stays. */
 export function setSessionFields(
   id: string,
-  fields: Partial<Pick<StoredSession, "repository" | "credentialScope" | "isCopying" | "copiedSeq">>,
+  fields: GitFields & Partial<Pick<StoredSession, "credentialScope" | "isCopying" | "copiedSeq">>,
 ): Statement {
   const { assignments, values } = toSql(COLUMNS, fields);
   return { sql: `UPDATE sessions SET ${assignments} WHERE id = ?`, params: [...values, id] };

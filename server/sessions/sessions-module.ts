@@ -13,6 +13,7 @@ import { CopyRemover } from "./agent/copy-remover.ts";
 import { OfferedSettings } from "./agent/offered-settings.ts";
 import { runSignIn } from "./agent/run-sign-in.ts";
 import { SessionHomes } from "./agent/session-homes.ts";
+import { ChangesOperations } from "./changes/changes-operations.ts";
 import { initialScope, type PersonalLookup } from "./credential-scope.ts";
 import { EventStreams } from "./event-streams.ts";
 import { HistoryService } from "./history/history-service.ts";
@@ -22,6 +23,7 @@ import { McpServers } from "./mcp/mcp-servers.ts";
 import { type BackgroundSessions, backgroundSessions } from "./owners/background-sessions.ts";
 import { SessionQueueOperations } from "./queue-operations.ts";
 import { RestoreService } from "./restoring/restore-service.ts";
+import { RewindsOperations } from "./restoring/rewinds-operations.ts";
 import { SessionForker } from "./session-forker.ts";
 import type { SessionParts } from "./session-parts.ts";
 import { SessionsOperations } from "./sessions-operations.ts";
@@ -146,6 +148,8 @@ export function sessionsModule(
       sessionSettings: new SessionSettingsOperations(),
       sessionMcpServers: new SessionMcpServersOperations(mcpServers),
       agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogue),
+      sessionChanges: new ChangesOperations(),
+      sessionRewinds: new RewindsOperations(),
       sessionFiles: new SessionFilesOperations(files),
       agentSignIns: new AgentSignInsOperations(signIns, { isPersonal: false }),
       personalSignIns: new AgentSignInsOperations(signIns, { isPersonal: true }),

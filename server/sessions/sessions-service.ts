@@ -15,7 +15,7 @@ import {
   serializeSessionUnarchived,
   serializeSessionUpdated,
 } from "../../generated/gateway/serializers.ts";
-import type { Session, SessionRepository } from "../../generated/gateway/types.ts";
+import type { Session } from "../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../packages/event-log/storage-error.ts";
 import { textFrame } from "../../packages/event-log/text-frame.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
@@ -45,7 +45,7 @@ import { sessionNotFound } from "./session-not-found.ts";
 import { applyChange, type NewSession, type SessionChange, type SessionRecord, toSession } from "./session-record.ts";
 import type { SessionDefaults, SessionRepositories } from "./session-repositories.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
-import { readSession, replaceName, setSessionFields, updateSession } from "./session-store.ts";
+import { readSession, replaceName, updateSession } from "./session-store.ts";
 import { titleOf } from "./session-title.ts";
 
 /** Maximum time for a model to name a session, in ms. */
@@ -216,21 +216,6 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     }
     void broadcaster.announceEverywhere(textFrame(serializeSessionUpdated({ session: toSession(record) })), { tenantId, showsNames: true });
     return true;
-  }
-
-  /**
-   * Stores the state of a session's repository, and announces it to the tenant. Does not change the version of the session, which counts the
-   * changes of users.
-   */
-  async changeRepository(tenantId: string, sessionId: string, repository: SessionRepository): Promise<void> {
-    const { storage, sessions, broadcaster } = this.#options;
-    const { record } = await sessions.find(tenantId, sessionId);
-    const { progress, ...stored } = repository;
-    record.repository = repository;
-    if (progress === undefined) {
-      await storage.transact({ kind: "registry", tenantId }, [setSessionFields(sessionId, { repository: stored })]);
-    }
-    await broadcaster.announceEverywhere(textFrame(serializeSessionUpdated({ session: toSession(record) })), { tenantId });
   }
 
   /** @param also see `createSession` */

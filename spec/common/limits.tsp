@@ -146,6 +146,15 @@ enum Limit {
   /** Maximum size of a cloned repository with its history. */
   @unit("bytes") cloneBytes: 2147483648,
 
+  /** Maximum size of a file that a checkpoint stores, unless the file is staged or committed. */
+  @unit("bytes") checkpointFileBytes: 104857600,
+
+  /** Maximum size of the new content of a checkpoint, compressed. */
+  @unit("bytes") checkpointBytes: 2147483648,
+
+  /** Time for taking a checkpoint. */
+  @unit("ms") checkpointTimeout: 120000,
+
   /** Time within which an agent must start. The agent catalogue can override it with `startMs`. */
   @unit("ms") agentStartTimeout: 120000,
 

@@ -216,8 +216,17 @@ model Session {
    */
   cwd?: string;
 
-  /** Repository in the workspace. Absent if the session began without one. */
+  /** Repository at GitHub that is in the workspace. Absent if the session began without one, or with `source`. */
   repository?: SessionRepository;
+
+  /** Registered repository that is in the workspace. Absent if the session began without one. */
+  source?: SessionSource;
+
+  /** Size of the changes against the merge base, as of the newest checkpoint. Absent if there is none. */
+  changes?: ChangeTotals;
+
+  /** The newest pull request of the session, as the gateway has seen it last. Absent if it has none. */
+  pullRequest?: SessionPullRequest;
 
   /**
    * True once the session has used a personal key or sign-in of its creator; absent before. Requests that direct its agent then fail with

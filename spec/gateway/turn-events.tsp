@@ -643,4 +643,12 @@ union DurableEvent {
   McpServerFailed,
   FileRestored,
   SessionRewound,
+  CheckpointCreated,
+  CheckpointFailed,
+  CommitCreated,
+  CommitDelivered,
+  PullRequestUpdated,
+  ProcessStarted,
+  ProcessOutput,
+  ProcessExited,
 }

@@ -39,6 +39,9 @@ model NewSession {
    */
   repository?: RepositoryReference | null;
 
+  /** Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project. */
+  source?: SourceReference;
+
   /**
    * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
    * agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.

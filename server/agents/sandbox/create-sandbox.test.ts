@@ -9,5 +9,7 @@ test("only createSandbox decides that programs run without a sandbox", () => {
   expect(filesWith("ProcessGroup.start(")).toEqual([
     "server/agents/process/no-sandbox.ts",
     "server/agents/sandbox/launchers/launched-runner.ts",
+    // Git on repositories that no session can write.
+    "server/sessions/git/git.ts",
   ]);
 });

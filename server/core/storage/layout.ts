@@ -121,6 +121,16 @@ export class Layout {
     return join(this.skills(tenantId), `${hash}.zip`);
   }
 
+  /** Folder with the mirrors of a tenant's repositories. */
+  mirrors(tenantId: string): string {
+    return join(this.tenantFiles(tenantId), "mirrors");
+  }
+
+  /** Bare repository from which the clones and stores of sessions borrow objects. */
+  mirror(tenantId: string, name: string): string {
+    return join(this.mirrors(tenantId), name);
+  }
+
   /** Folder with the caches of package managers. It needs no backup. */
   get caches(): string {
     return join(this.files, "caches");
@@ -165,6 +175,11 @@ export class Layout {
   /** Working folder of the agent. */
   workspace(sessionId: string): string {
     return join(this.session(sessionId), "workspace");
+  }
+
+  /** Bare repository with the checkpoints of a session. Only the gateway writes it. */
+  checkpoints(sessionId: string): string {
+    return join(this.session(sessionId), "checkpoints");
   }
 
   /** Private home folder of the agent. */

@@ -3,6 +3,7 @@ import { AUTOMATION_TABLES } from "../../features/automations/automations-migrat
 import { PERSONAL_CREDENTIAL_TABLES } from "../../features/credentials/personal-migration.ts";
 import { TRANSFER_TABLES } from "../../features/import-export/transfers-migration.ts";
 import { NOTIFICATION_TABLES } from "../../features/notifications/notifications-migration.ts";
+import { REPOSITORY_TABLES } from "../../features/repositories/repositories-migration.ts";
 import { ROOM_AGENT_TABLES } from "../../features/rooms/agents/room-agents-migration.ts";
 import { TENANT_TABLES } from "../../features/tenants/tenants-migration.ts";
 import { WEBHOOK_TABLES } from "../../features/webhooks/webhooks-migration.ts";
@@ -400,6 +401,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   LOOKUP_TABLES,
   [MCP_SERVER_TABLES, CACHE_WRITE_COLUMN].join("\n"),
   PERSONAL_CREDENTIAL_TABLES,
+  REPOSITORY_TABLES,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

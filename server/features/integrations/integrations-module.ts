@@ -1,8 +1,6 @@
-import type { SessionRepository } from "../../../generated/gateway/types.ts";
 import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
 import { restrictedRequest } from "../../core/security/restricted-fetch.ts";
 import { isResponsible } from "../../core/util/responsible.ts";
-import { GitSandboxes } from "../../sessions/git/git-sandboxes.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import { CheckoutsOperations } from "./github/checkouts-operations.ts";
 import { GitProxy } from "./github/git-proxy.ts";
@@ -17,11 +15,9 @@ import { IntegrationsService } from "./integrations-service.ts";
 
 export const INTEGRATION_SECRETS: EncryptedColumn = { table: "integrations", column: "secrets", path: "integrations", names: "name" };
 
-/** @param changed see `GithubRepositoriesOptions` */
 export function integrationsModule(
   { storage, gateways, gate, config, secrets, log, now }: ModuleContext,
-  { directory, owners, provisions, sandboxPolicy }: SessionParts,
-  changed: (tenantId: string, sessionId: string, repository: SessionRepository) => Promise<void>,
+  { directory, owners, provisions, git }: SessionParts,
 ) {
   const store = new IntegrationStore(storage, secrets);
   const service = new IntegrationsService({ store, gateways, isActive: (tenantId) => gate.isActive(tenantId), now, log });
@@ -42,10 +38,10 @@ export function integrationsModule(
     github,
     proxy,
     branches,
-    sandboxes: new GitSandboxes({ layout: storage.layout, policy: sandboxPolicy, log }),
+    sandboxes: git.sandboxes,
     storage,
     recordOf,
-    changed,
+    changed: (tenantId, sessionId, repository) => git.setFields(tenantId, sessionId, { repository }),
     log,
     ...(gateways.isCluster && { continueOnOwner }),
   });

@@ -9,7 +9,11 @@ import type {
   ApprovalResolved,
   Authenticated,
   AutomationRun,
+  CheckpointCreated,
+  CheckpointFailed,
   CommandsUpdated,
+  CommitCreated,
+  CommitDelivered,
   Connected,
   ContextRestored,
   Error,
@@ -31,6 +35,10 @@ import type {
   PermissionRequested,
   PlanUpdated,
   Pong,
+  ProcessExited,
+  ProcessOutput,
+  ProcessStarted,
+  PullRequestUpdated,
   QuestionAnswered,
   QuestionRequested,
   QueueUpdated,
@@ -135,6 +143,14 @@ export interface EventMap {
   file_changed: FileChanged;
   file_restored: FileRestored;
   files_skipped: FilesSkipped;
+  "checkpoint.created": CheckpointCreated;
+  "checkpoint.failed": CheckpointFailed;
+  "commit.created": CommitCreated;
+  "commit.delivered": CommitDelivered;
+  "pull_request.updated": PullRequestUpdated;
+  "process.started": ProcessStarted;
+  "process.output": ProcessOutput;
+  "process.exited": ProcessExited;
   "agent.retrying": AgentRetrying;
   "agent.starting": AgentStarting;
   "context.restored": ContextRestored;
@@ -204,6 +220,14 @@ export type DurableEventMap = Pick<
   | "file_changed"
   | "file_restored"
   | "files_skipped"
+  | "checkpoint.created"
+  | "checkpoint.failed"
+  | "commit.created"
+  | "commit.delivered"
+  | "pull_request.updated"
+  | "process.started"
+  | "process.output"
+  | "process.exited"
   | "agent.retrying"
   | "agent.starting"
   | "context.restored"

@@ -29,7 +29,10 @@ import type {
   AutomationPatch,
   AutomationRunId,
   Budget,
+  ChangedFile,
+  Changes,
   Checkout,
+  CommitReceipt,
   ContentHash,
   Count,
   Credential,
@@ -39,6 +42,7 @@ import type {
   CreditGrant,
   Cursor,
   Day,
+  DeliveryReceipt,
   Device,
   DeviceId,
   DevicePage,
@@ -50,6 +54,7 @@ import type {
   Export,
   ExportPage,
   FileContents,
+  FileDiff,
   FileEntry,
   FileId,
   FileIteration,
@@ -59,12 +64,15 @@ import type {
   FileUsage,
   FileVersion,
   FlagSet,
+  Folder,
+  FolderPage,
   Fork,
   GatewayClaim,
   GatewayClaimPage,
   GatewayId,
   GatewayPage,
   GatewayStatus,
+  GitObjectId,
   GithubBranch,
   GithubBranchPage,
   GithubComment,
@@ -117,7 +125,9 @@ import type {
   NewAnswer,
   NewApiKey,
   NewAutomation,
+  NewCommit,
   NewCredential,
+  NewDelivery,
   NewDevice,
   NewExport,
   NewFileLink,
@@ -130,6 +140,8 @@ import type {
   NewInvitation,
   NewKeyRotation,
   NewProject,
+  NewPush,
+  NewRepository,
   NewRole,
   NewRoom,
   NewRoomEvent,
@@ -151,17 +163,26 @@ import type {
   ProjectId,
   ProjectPage,
   ProjectPatch,
+  PullRequestProposal,
+  PushReceipt,
   QueuedTurnPatch,
   ReachableChannels,
   Readiness,
   RecordedRun,
   RecordedRunPage,
+  Repository,
+  RepositoryBranch,
+  RepositoryBranchPage,
+  RepositoryId,
   RepositoryName,
   RepositoryOwner,
+  RepositoryPage,
+  RepositoryPatch,
   ResumableUpload,
   ResumableUploadPage,
   RetriedJobs,
   Rewind,
+  RewindPreview,
   RoleDefinition,
   RoleDefinitionPage,
   RoleName,
@@ -186,6 +207,7 @@ import type {
   SessionId,
   SessionPage,
   SessionPatch,
+  SessionPullRequest,
   Settings,
   SettingsPatch,
   SignInProvider,
@@ -545,6 +567,146 @@ export interface SessionFilesAtParams {
 export interface SessionFilesKeptParams {
   readonly sessionId: SessionId;
   readonly hash: ContentHash;
+}
+
+export interface SessionRewindsPreviewParams {
+  readonly sessionId: SessionId;
+  /** First turn to rewind. */
+  readonly turnId: TurnId;
+}
+
+export interface RepositoriesListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface RepositoriesCreateParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewRepository;
+}
+
+export interface RepositoriesReadParams {
+  readonly repositoryId: RepositoryId;
+}
+
+export interface RepositoriesUpdateParams {
+  readonly repositoryId: RepositoryId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
+  readonly body: RepositoryPatch;
+}
+
+export interface RepositoriesDeleteParams {
+  readonly repositoryId: RepositoryId;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
+}
+
+export interface RepositoriesBranchesParams {
+  readonly repositoryId: RepositoryId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface FoldersListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+  /** Absolute path of the folder whose folders are listed. Without it, the tenant's roots are listed: none if it may register no folders. */
+  readonly path?: string;
+}
+
+export interface SessionChangesListParams {
+  readonly sessionId: SessionId;
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+  /**
+   * What the files are compared with.
+   * - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
+   * - `uncommitted`: HEAD.
+   * - `turn`: the start of the turn `turnId` is compared with its end.
+   */
+  readonly scope?: "branch" | "uncommitted" | "turn";
+  /** The turn. Required for the scope `turn`, and rejected for others. */
+  readonly turnId?: TurnId;
+}
+
+export interface SessionChangesDiffParams {
+  readonly sessionId: SessionId;
+  /** Tree before the changes. */
+  readonly from: GitObjectId;
+  /** Tree with the changes. */
+  readonly to: GitObjectId;
+  /** Path of the file. */
+  readonly path: string;
+  /** Earlier path of a renamed file. */
+  readonly oldPath?: string;
+}
+
+export interface SessionChangesPatchParams {
+  readonly sessionId: SessionId;
+  /** Tree before the changes. */
+  readonly from: GitObjectId;
+  /** Tree with the changes. */
+  readonly to: GitObjectId;
+}
+
+export interface SessionCommitsCreateParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewCommit;
+}
+
+export interface SessionCommitsDeliverParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewDelivery;
+}
+
+export interface SessionPullRequestsPushParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewPush;
+}
+
+export interface SessionPullRequestsReadParams {
+  readonly sessionId: SessionId;
+}
+
+export interface SessionPullRequestsProposeParams {
+  readonly sessionId: SessionId;
+  readonly body: PullRequestProposal;
 }
 
 export interface FilesListParams {
@@ -2326,6 +2488,205 @@ export class SessionFilesRest {
    */
   kept(input: SessionFilesKeptParams, options?: RequestOptions): Promise<Answer<Response>> {
     return this.#rest.request<Response>({"method":"GET","path":"/api/v1/sessions/{sessionId}/files/kept/{hash}","body":"bytes"}, input, options);
+  }
+}
+
+export class SessionRewindsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Returns what a rewind would delete and restore. Changes no file. Fails like the rewind itself.
+   *
+   * Requires `session:write`. `GET /api/v1/sessions/{sessionId}/rewind`.
+   */
+  preview(input: SessionRewindsPreviewParams, options?: RequestOptions): Promise<Answer<RewindPreview>> {
+    return this.#rest.request<RewindPreview>({"method":"GET","path":"/api/v1/sessions/{sessionId}/rewind","body":"json","query":["turnId"]}, input, options);
+  }
+}
+
+export class RepositoriesRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the tenant's repositories, newest first.
+   *
+   * Requires `session:read`. `GET /api/v1/repositories`.
+   */
+  list(input: RepositoriesListParams = {}, options?: RequestOptions): RestPages<RepositoryPage, Repository> {
+    return this.#rest.pages<RepositoryPage, Repository>({"method":"GET","path":"/api/v1/repositories","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
+   * `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
+   * registered already.
+   *
+   * Requires `integration:manage`. `POST /api/v1/repositories`.
+   */
+  create(input: RepositoriesCreateParams, options?: RequestOptions): Promise<Answer<Repository>> {
+    return this.#rest.request<Repository>({"method":"POST","path":"/api/v1/repositories","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
+  }
+
+  /**
+   * Returns a repository.
+   *
+   * Requires `session:read`. `GET /api/v1/repositories/{repositoryId}`.
+   */
+  read(input: RepositoriesReadParams, options?: RequestOptions): Promise<Answer<Repository>> {
+    return this.#rest.request<Repository>({"method":"GET","path":"/api/v1/repositories/{repositoryId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Updates a repository. Omitted fields stay unchanged.
+   *
+   * Requires `integration:manage`. `PATCH /api/v1/repositories/{repositoryId}`.
+   */
+  update(input: RepositoriesUpdateParams, options?: RequestOptions): Promise<Answer<Repository>> {
+    return this.#rest.request<Repository>({"method":"PATCH","path":"/api/v1/repositories/{repositoryId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+  }
+
+  /**
+   * Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
+   * or deliver.
+   *
+   * Requires `integration:manage`. `DELETE /api/v1/repositories/{repositoryId}`.
+   */
+  delete(input: RepositoriesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/repositories/{repositoryId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+  }
+
+  /**
+   * Lists the branches of a repository. Fails with `INVALID_STATE` until it is mirrored.
+   *
+   * Requires `session:read`. `GET /api/v1/repositories/{repositoryId}/branches`.
+   */
+  branches(input: RepositoriesBranchesParams, options?: RequestOptions): RestPages<RepositoryBranchPage, RepositoryBranch> {
+    return this.#rest.pages<RepositoryBranchPage, RepositoryBranch>({"method":"GET","path":"/api/v1/repositories/{repositoryId}/branches","body":"json","query":["limit","cursor"]}, input, options);
+  }
+}
+
+export class FoldersRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists folders on the gateway's machine, from which the tenant may register repositories.
+   *
+   * Requires `integration:manage`. `GET /api/v1/folders`.
+   */
+  list(input: FoldersListParams = {}, options?: RequestOptions): RestPages<FolderPage, Folder> {
+    return this.#rest.pages<FolderPage, Folder>({"method":"GET","path":"/api/v1/folders","body":"json","query":["limit","cursor","path"]}, input, options);
+  }
+}
+
+export class SessionChangesRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/changes`.
+   */
+  list(input: SessionChangesListParams, options?: RequestOptions): RestPages<Changes, ChangedFile> {
+    return this.#rest.pages<Changes, ChangedFile>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes","body":"json","query":["limit","cursor","scope","turnId"]}, input, options);
+  }
+
+  /**
+   * Returns the difference of one file.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/changes/diff`.
+   */
+  diff(input: SessionChangesDiffParams, options?: RequestOptions): Promise<Answer<FileDiff>> {
+    return this.#rest.request<FileDiff>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes/diff","body":"json","query":["from","to","path","oldPath"]}, input, options);
+  }
+
+  /**
+   * Downloads the difference as a patch for `git apply`, with binary files.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/changes/patch`.
+   */
+  patch(input: SessionChangesPatchParams, options?: RequestOptions): Promise<Answer<Response>> {
+    return this.#rest.request<Response>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes/patch","body":"bytes","query":["from","to"]}, input, options);
+  }
+}
+
+export class SessionCommitsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with `CONFLICT` if
+   * the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/commits`.
+   */
+  create(input: SessionCommitsCreateParams, options?: RequestOptions): Promise<Answer<CommitReceipt>> {
+    return this.#rest.request<CommitReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/commits","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Brings a commit into the folder of the session's repository. No hook of the folder runs. Fails with `CONFLICT`, and changes nothing, if
+   * work in the folder would be lost; the details name the files. Fails with `INVALID_STATE` if the repository is no folder.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/deliveries`.
+   */
+  deliver(input: SessionCommitsDeliverParams, options?: RequestOptions): Promise<Answer<DeliveryReceipt>> {
+    return this.#rest.request<DeliveryReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/deliveries","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+}
+
+export class SessionPullRequestsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
+   * contain. The detail for `/replaces` then names the commit by which the caller can confirm that they are replaced.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/push`.
+   */
+  push(input: SessionPullRequestsPushParams, options?: RequestOptions): Promise<Answer<PushReceipt>> {
+    return this.#rest.request<PushReceipt>({"method":"POST","path":"/api/v1/sessions/{sessionId}/push","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+  }
+
+  /**
+   * Returns the session's pull request with its current checks. Fails with `NOT_FOUND` if it has none.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/pull-request`.
+   */
+  read(input: SessionPullRequestsReadParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
+    return this.#rest.request<SessionPullRequest>({"method":"GET","path":"/api/v1/sessions/{sessionId}/pull-request","body":"json"}, input, options);
+  }
+
+  /**
+   * Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
+   * `INVALID_STATE` if the repository has no pull requests.
+   *
+   * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/pull-request`.
+   */
+  propose(input: SessionPullRequestsProposeParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
+    return this.#rest.request<SessionPullRequest>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/pull-request","body":"json"}, input, options);
   }
 }
 
@@ -4424,6 +4785,12 @@ export class RestResources {
   readonly sessionQueue: SessionQueueRest;
   readonly sessionSettings: SessionSettingsRest;
   readonly sessionFiles: SessionFilesRest;
+  readonly sessionRewinds: SessionRewindsRest;
+  readonly repositories: RepositoriesRest;
+  readonly folders: FoldersRest;
+  readonly sessionChanges: SessionChangesRest;
+  readonly sessionCommits: SessionCommitsRest;
+  readonly sessionPullRequests: SessionPullRequestsRest;
   readonly files: FilesRest;
   readonly fileLinks: FileLinksRest;
   readonly uploads: UploadsRest;
@@ -4472,6 +4839,12 @@ export class RestResources {
     this.sessionQueue = new SessionQueueRest(rest);
     this.sessionSettings = new SessionSettingsRest(rest);
     this.sessionFiles = new SessionFilesRest(rest);
+    this.sessionRewinds = new SessionRewindsRest(rest);
+    this.repositories = new RepositoriesRest(rest);
+    this.folders = new FoldersRest(rest);
+    this.sessionChanges = new SessionChangesRest(rest);
+    this.sessionCommits = new SessionCommitsRest(rest);
+    this.sessionPullRequests = new SessionPullRequestsRest(rest);
     this.files = new FilesRest(rest);
     this.fileLinks = new FileLinksRest(rest);
     this.uploads = new UploadsRest(rest);

@@ -87,6 +87,14 @@ export interface ActivitySynced {
 /** IP address, or a range in CIDR notation, for example `203.0.113.7`, `10.0.0.0/8` or `2001:db8::/32`. */
 export type AddressRange = string;
 
+/** Files that a rewind affects in one way. */
+export interface AffectedFiles {
+  /** Number of the files. */
+  count: Count;
+  /** Their paths in alphabetical order, at most 1,000. */
+  paths: WorkspacePath[];
+}
+
 /** An agent that sessions can be created with. */
 export interface Agent {
   agentType: AgentType;
@@ -762,11 +770,72 @@ export interface ChangeQueuedTurn {
   position?: number;
 }
 
+/** Size of a difference between two trees. */
+export interface ChangeTotals {
+  /** Number of changed files. */
+  files: Count;
+  /** Number of added lines. */
+  additions: Count;
+  /** Number of deleted lines. */
+  deletions: Count;
+}
+
+/** A file that differs between two trees. */
+export interface ChangedFile {
+  path: WorkspacePath;
+  /** Earlier path of a renamed file. */
+  oldPath?: WorkspacePath;
+  /** Kind of change. */
+  change: "created" | "modified" | "deleted" | "renamed";
+  /** Type of the file; for a deleted one, its earlier type. */
+  mode: "file" | "executable" | "link" | "submodule";
+  /** Earlier type. Present if it has changed. */
+  oldMode?: "file" | "executable" | "link" | "submodule";
+  /** Number of added lines; 0 for a binary file. */
+  additions: Count;
+  /** Number of deleted lines; 0 for a binary file. */
+  deletions: Count;
+  /** Whether git treats the file as binary. */
+  binary: boolean;
+  /** True if the working file differs from HEAD, so that a pull request would lack that part. Absent otherwise, and for a turn. */
+  uncommitted?: boolean;
+  /** True if the file is a git hook or configures hooks, and so may run on the machine of whoever checks it out. Absent otherwise. */
+  hook?: boolean;
+}
+
 /** New text of a queued turn. */
 export interface ChangedTurn {
   turnId: TurnId;
   /** The new prompt. */
   text: Prompt;
+}
+
+/** A page of the files that differ between two trees, sorted by path. */
+export interface Changes {
+  /** Items of this page. */
+  items: ChangedFile[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+  /** Tree before the changes. */
+  from: GitObjectId;
+  /** Tree with the changes. Unless the scope is `turn`, that of the working files, which a commit names. */
+  to: GitObjectId;
+  /** Size of the changes of all pages. */
+  totals: ChangeTotals;
+  /** Checkpoint that has the tree `to`. */
+  checkpoint: GitObjectId;
+  /** Commit that is checked out in that checkpoint; null if there is none yet. */
+  head: GitObjectId | null;
+  /** Branch that is checked out in that checkpoint. Absent if HEAD is detached. */
+  branch?: string;
+  /** Whether its working files differ from `head`. */
+  hasUncommitted: boolean;
+  /** Commits up to `head` that belong to the scope, newest first, at most 100. */
+  commits: CommitSummary[];
+  /** Paths that the checkpoint does not contain. Absent if there are none. */
+  skipped?: SkippedPath[];
+  /** Reason why the changes may be outdated, for example a server that cannot be reached. */
+  warning?: ErrorMessage;
 }
 
 /** State of the repository in a session's workspace. */
@@ -779,6 +848,44 @@ export interface Checkout {
   branch?: string;
   /** Hash of the latest commit. Absent if there is none. */
   commit?: string;
+}
+
+/**
+ * The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent
+ * for workspaces that are git repositories.
+ */
+export interface CheckpointCreated {
+  type: "checkpoint.created";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  /** Turn before or after which it was taken. Absent between turns. */
+  turnId?: TurnId;
+  /** Occasion of the checkpoint. `other` is a new clone, a review, a commit or a rewind. */
+  moment: "before_turn" | "after_turn" | "other";
+  /** ID of the checkpoint. Equal states have equal IDs. */
+  checkpoint: GitObjectId;
+  /** Tree of the working files. */
+  tree: GitObjectId;
+  /** Commit that was checked out; null if the branch has no commit yet. */
+  head: GitObjectId | null;
+  /** Branch that was checked out. Absent if HEAD was detached. */
+  branch?: string;
+  /** Paths that it does not contain, at most `rewindPaths`. Absent if there are none. */
+  skipped?: SkippedPath[];
+}
+
+/** A checkpoint could not be taken. The turn is not affected. A rewind to this point restores the versions of files only. */
+export interface CheckpointFailed {
+  type: "checkpoint.failed";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  /** Turn before or after which it was to be taken. Absent between turns. */
+  turnId?: TurnId;
+  message: ErrorMessage;
 }
 
 /** Number of the things of one kind that a gateway owns. */
@@ -807,6 +914,52 @@ export interface CommandsUpdated {
   ts: UnixMillis;
   /** All commands that the agent understands. They replace the earlier ones. */
   commands: AgentCommand[];
+}
+
+/** A user has committed files of the workspace. */
+export interface CommitCreated {
+  type: "commit.created";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  commit: GitObjectId;
+  /** First line of the commit's message. */
+  subject: string;
+  /** User who made the commit. */
+  userId: UserId;
+}
+
+/** A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that. */
+export interface CommitDelivered {
+  type: "commit.delivered";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  commit: GitObjectId;
+  /** Way of the delivery; see `DeliveryKind`. */
+  how: "branch" | "merge" | "apply" | "push";
+  /** Branch that has the commit now. Absent for `apply`. */
+  branch?: string;
+  /** User who delivered the commit. */
+  userId: UserId;
+}
+
+/** Result of committing. */
+export interface CommitReceipt {
+  commit: GitObjectId;
+  /** Tree of the commit. */
+  tree: GitObjectId;
+  /** Tree that was to be committed. Present if a hook has changed the commit: review the difference before delivering it. */
+  expectedTree?: GitObjectId;
+}
+
+/** A commit of a session. */
+export interface CommitSummary {
+  commit: GitObjectId;
+  /** First line of its message. */
+  subject: string;
 }
 
 /** Name of a company on the sign-in page, for example `Acme`. */
@@ -1131,6 +1284,12 @@ export interface ContextSize {
   size: number;
 }
 
+/** Pattern of files, written like a line of `.gitignore`. */
+export type CopyFilePattern = string;
+
+/** Patterns of files, written like the lines of `.gitignore`. */
+export type CopyFiles = CopyFilePattern[];
+
 /** A cost in a currency. */
 export interface Cost {
   /** Amount of money or credits. */
@@ -1161,6 +1320,8 @@ export interface CreateSession {
    * not connected, and with `NOT_FOUND` if the repository does not exist.
    */
   repository?: RepositoryReference | null;
+  /** Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project. */
+  source?: SourceReference;
   /**
    * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
    * agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
@@ -1246,6 +1407,23 @@ export interface DeleteSession {
   sessionId: SessionId;
 }
 
+/**
+ * Way in which work gets into the folder of a repository.
+ * - `branch`: the folder gets the session's branch. Its files and its HEAD stay unchanged.
+ * - `merge`: the commit is merged into the branch that is checked out.
+ * - `apply`: the difference since the session began is applied to the working files, without a commit.
+ */
+export type DeliveryKind = "branch" | "merge" | "apply";
+
+/** Result of a delivery. */
+export interface DeliveryReceipt {
+  how: DeliveryKind;
+  /** Branch of the folder that has the work now. Absent for `apply`. */
+  branch?: string;
+  /** Newest commit of that branch. Absent for `apply`. */
+  commit?: GitObjectId;
+}
+
 /** Result of checking a dependency of the gateway. */
 export interface DependencyCheck {
   /** Name of the dependency, for example `storage`. */
@@ -1298,8 +1476,22 @@ export interface DiffBlock {
   newText: string;
 }
 
+/** Changed lines of a file, with the lines around them. */
+export interface DiffHunk {
+  /** Number of its first line in the earlier file. */
+  oldStart: Count;
+  /** Number of its lines in the earlier file. */
+  oldLines: Count;
+  /** Number of its first line in the new file. */
+  newStart: Count;
+  /** Number of its lines in the new file. */
+  newLines: Count;
+  /** Lines as in a unified diff: each begins with a space, `+`, `-` or a backslash, and has no line feed. */
+  lines: string[];
+}
+
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | SessionRewound;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | SessionRewound | CheckpointCreated | CheckpointFailed | CommitCreated | CommitDelivered | PullRequestUpdated | ProcessStarted | ProcessOutput | ProcessExited;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -1548,6 +1740,20 @@ export interface FileContents {
   iteration?: Iteration;
 }
 
+/** The difference of one file. */
+export interface FileDiff {
+  /** Empty if the file is binary or too large. */
+  hunks: DiffHunk[];
+  /** Whether git treats the file as binary. */
+  binary: boolean;
+  /** True if a version exceeds `fileBytes`. Absent otherwise. */
+  tooLarge?: boolean;
+  /** Earlier text. Absent if the file did not exist, is binary or is too large. */
+  oldContent?: string;
+  /** New text. Absent if the file was deleted, is binary or is too large. */
+  newContent?: string;
+}
+
 /** An entry of a folder. */
 export interface FileEntry {
   path: WorkspacePath;
@@ -1712,6 +1918,22 @@ export interface FlagsChanged {
   flags: FlagName[];
 }
 
+/** A folder on the gateway's machine. */
+export interface Folder {
+  /** Absolute path of the folder. */
+  path: string;
+  /** Whether it is the top folder of a git repository. */
+  isRepository: boolean;
+}
+
+/** A page of folders, sorted by path. */
+export interface FolderPage {
+  /** Items of this page. */
+  items: Folder[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
 /** Request body for forking a session. */
 export interface Fork {
   /** Sequence number of the last event to copy. By default, the whole log is copied. */
@@ -1832,6 +2054,9 @@ export interface GetHistory {
   /** Maximum number of messages to return. */
   limit?: number;
 }
+
+/** Full hash of a commit or tree. */
+export type GitObjectId = string;
 
 /** Name of a branch or tag. */
 export type GitReference = string;
@@ -2672,6 +2897,15 @@ export interface JournalData {
     /** Identifies the notifications: for a request of an agent, its `requestId`. */
     key: string;
   };
+  /** A repository was registered. */
+  "repository.created": {
+  };
+  /** A repository was changed. */
+  "repository.changed": {
+  };
+  /** A repository was deleted. */
+  "repository.deleted": {
+  };
   /** An MCP server was added or replaced. */
   "mcp_server.changed": {
     name: McpServerName;
@@ -3246,10 +3480,30 @@ export interface NewAutomation {
   maxCost?: CreditAmount;
 }
 
+/** Request body for committing files of the workspace. */
+export interface NewCommit {
+  /** Message of the commit. */
+  message: string;
+  /** Tree of the working files that was reviewed: `to` of the changes. */
+  tree: GitObjectId;
+  /** Changed files to commit. By default all. */
+  paths?: WorkspacePath[];
+}
+
 /** Request body for creating or replacing a credential. */
 export interface NewCredential {
   /** Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn. */
   value: string;
+}
+
+/** Request body for bringing work into the folder of a repository. */
+export interface NewDelivery {
+  /** A commit of the session. For `apply` it can also be a checkpoint. */
+  commit: GitObjectId;
+  /** Way of the delivery. */
+  how?: DeliveryKind;
+  /** For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it. */
+  replaces?: GitObjectId;
 }
 
 /** Request body for creating or replacing a device. */
@@ -3380,6 +3634,33 @@ export interface NewProject {
   settings?: SettingValues;
 }
 
+/** Request body for pushing a commit. */
+export interface NewPush {
+  /** A commit of the session. */
+  commit: GitObjectId;
+  /** The commit of the branch at the server that may be replaced although `commit` does not contain it. */
+  replaces?: GitObjectId;
+}
+
+/** Request body for registering a repository. */
+export interface NewRepository {
+  /** See `RepositoryKind`. */
+  kind: "folder" | "git" | "github" | "gitlab" | "gitea";
+  /** Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password. */
+  location: string;
+  /** Display name. By default the last part of `location`. */
+  name?: RepositoryTitle;
+  /**
+   * Credential of the tenant with the token for the server, or with `USER:PASSWORD`. The caller also needs `credential:manage`. Without it,
+   * `github` uses the tenant's integration if that is for the same server.
+   */
+  credential?: CredentialName;
+  /** Command that runs in each new clone before its first turn, such as `npm ci`. */
+  setupCommand?: SetupCommand;
+  /** Ignored files of a folder that each new clone gets, such as `.env`. */
+  copyFiles?: CopyFiles;
+}
+
 /** Request body for creating or replacing a role. */
 export interface NewRole {
   /** Purpose of the role. */
@@ -3433,6 +3714,8 @@ export interface NewSession {
    * not connected, and with `NOT_FOUND` if the repository does not exist.
    */
   repository?: RepositoryReference | null;
+  /** Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project. */
+  source?: SourceReference;
   /**
    * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
    * agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
@@ -3728,6 +4011,49 @@ export interface ProblemDetails {
   retryAfterMs?: Count;
 }
 
+/** A command of `process.started` has ended. */
+export interface ProcessExited {
+  type: "process.exited";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  processId: ProcessId;
+  /** Exit code; null if the command was killed or could not be started. */
+  exitCode: number | null;
+  /** Reason why there is no exit code. */
+  message?: ErrorMessage;
+}
+
+/** ID of a process that the gateway runs for a session. */
+export type ProcessId = string;
+
+/** Output of a running command, without secrets. */
+export interface ProcessOutput {
+  type: "process.output";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  processId: ProcessId;
+  /** Next part of the standard output and standard error. */
+  data: string;
+}
+
+/** The gateway has started a command in the workspace. */
+export interface ProcessStarted {
+  type: "process.started";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  processId: ProcessId;
+  /** `setup` is the `setupCommand` of the session's repository. The first turn waits for it. */
+  purpose: string | "setup";
+  /** The command line. */
+  command: string;
+}
+
 /** A project groups sessions. Stored as the entry `project` in the project's configuration scope. */
 export interface Project {
   id: ProjectId;
@@ -3788,6 +4114,41 @@ export type Prompt = string;
  */
 export type PromptTemplate = string;
 
+/** A check of the newest commit of a pull request, such as a job of CI. */
+export interface PullRequestCheck {
+  /** Name of the check. */
+  name: string;
+  /** Result of the check. */
+  state: "pending" | "passed" | "failed" | "skipped";
+  /** Page with the details. Absent if it has none. */
+  url?: string;
+}
+
+/** Request body for creating or updating the pull request of a session. */
+export interface PullRequestProposal {
+  /** A commit of the session. */
+  commit: GitObjectId;
+  /** The commit of the branch at the server that may be replaced although `commit` does not contain it. */
+  replaces?: GitObjectId;
+  title: GithubTitle;
+  /** Text in Markdown. Unchanged if it is omitted. */
+  body?: GithubText;
+  /** Branch that the changes are for. By default the one that the session began from. Unchanged if it is omitted. */
+  base?: GitReference;
+  /** Whether it is not ready for review yet. Unchanged if it is omitted. */
+  draft?: boolean;
+}
+
+/** The session's pull request was created, or its commit, title, state or checks have changed. */
+export interface PullRequestUpdated {
+  type: "pull_request.updated";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  pullRequest: SessionPullRequest;
+}
+
 /** Progress of a purge. */
 export interface PurgeProgress {
   /** Name of the step that is running, for example `sessions`. New versions of the gateway add steps. */
@@ -3820,6 +4181,13 @@ export interface PushMessage {
   answerPath?: string;
   /** At most two answers that can be given without seeing more. Granting a permission is not among them. */
   choices?: PushChoice[];
+}
+
+/** Result of a push. */
+export interface PushReceipt {
+  commit: GitObjectId;
+  /** Branch at the server that has the commit. */
+  branch: string;
 }
 
 /** A question was answered or dismissed. */
@@ -4022,11 +4390,87 @@ export interface RenameSession {
   name: SessionName;
 }
 
+/** A git repository that sessions can begin with. The gateway keeps a mirror of it, from which each session gets its own clone. */
+export interface Repository {
+  id: RepositoryId;
+  name: RepositoryTitle;
+  kind: RepositoryKind;
+  /** Real path of the folder, or URL of the repository. */
+  location: string;
+  /** Credential of the tenant with the token for the server. */
+  credential?: CredentialName;
+  /** Command that runs in each new clone before its first turn, such as `npm ci`. */
+  setupCommand?: SetupCommand;
+  /** Ignored files of a folder that each new clone gets, such as `.env`. */
+  copyFiles?: CopyFiles;
+  /** `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. */
+  state: "mirroring" | "ready" | "failed";
+  /** Progress of mirroring in percent. */
+  progress?: number;
+  /** Reason why mirroring has failed. */
+  message?: ErrorMessage;
+  /** Branch that sessions begin from by default. Absent while it is unknown. */
+  defaultBranch?: string;
+  /** Number of files of a folder that differ from its HEAD or are untracked. Only present when a single repository is read. */
+  uncommittedFiles?: Count;
+  /** User who registered the repository. */
+  createdBy: UserId;
+  /** Time of the registration. */
+  createdAt: Instant;
+}
+
+/** A branch of a repository. */
+export interface RepositoryBranch {
+  /** Name of the branch. */
+  name: string;
+  commit: GitObjectId;
+}
+
+/** A page of branches, sorted by name. */
+export interface RepositoryBranchPage {
+  /** Items of this page. */
+  items: RepositoryBranch[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** ID of a registered repository, assigned by the gateway. */
+export type RepositoryId = string;
+
+/**
+ * Place of a repository.
+ * - `folder`: a folder on the gateway's machine.
+ * - `git`: any server that serves git over HTTPS.
+ * - `github`, `gitlab`: a repository at that service, with pull requests and checks.
+ * - `gitea`: the same at Gitea or Forgejo.
+ */
+export type RepositoryKind = string | "folder" | "git" | "github" | "gitlab" | "gitea";
+
 /** Name of a repository at GitHub. */
 export type RepositoryName = string;
 
 /** Owner of a repository at GitHub: a user or an organization. */
 export type RepositoryOwner = string;
+
+/** A page of repositories, newest first. */
+export interface RepositoryPage {
+  /** Items of this page. */
+  items: Repository[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
+/** Request body for changing a repository. Omitted fields stay unchanged, and null removes a field. */
+export interface RepositoryPatch {
+  /** New display name. */
+  name?: RepositoryTitle;
+  /** New credential. The caller also needs `credential:manage`. */
+  credential?: CredentialName | null;
+  /** New command for new clones. */
+  setupCommand?: SetupCommand | null;
+  /** New list of ignored files for new clones. */
+  copyFiles?: CopyFiles | null;
+}
 
 /** A repository that a session begins with. */
 export interface RepositoryReference {
@@ -4035,6 +4479,9 @@ export interface RepositoryReference {
   /** Branch or tag to check out. By default the repository's default branch. */
   ref?: GitReference;
 }
+
+/** Display name of a repository. */
+export type RepositoryTitle = string;
 
 /** Data of entries about questions and permission requests. */
 export interface RequestData {
@@ -4098,6 +4545,22 @@ export interface RetriedJobs {
 export interface Rewind {
   /** First turn to rewind. */
   turnId: TurnId;
+}
+
+/** What a rewind would do to the workspace as it is now. */
+export interface RewindPreview {
+  /** Files that it would delete. */
+  deleted: AffectedFiles;
+  /** Files that would get their earlier content or mode, or be created again. */
+  restored: AffectedFiles;
+  /** Files that would stay as they are, because their earlier state is unknown or not stored. */
+  left: AffectedFiles;
+  /** Commits that would no longer be checked out, newest first, at most 100. */
+  commits: CommitSummary[];
+  /** Those of `commits` that were pushed or delivered. They stay where they went. */
+  deliveredCommits: GitObjectId[];
+  /** Branch that would be checked out. Present if it is another one than now. */
+  branch?: string;
 }
 
 /**
@@ -4735,8 +5198,14 @@ export interface Session {
    * opened for none.
    */
   cwd?: string;
-  /** Repository in the workspace. Absent if the session began without one. */
+  /** Repository at GitHub that is in the workspace. Absent if the session began without one, or with `source`. */
   repository?: SessionRepository;
+  /** Registered repository that is in the workspace. Absent if the session began without one. */
+  source?: SessionSource;
+  /** Size of the changes against the merge base, as of the newest checkpoint. Absent if there is none. */
+  changes?: ChangeTotals;
+  /** The newest pull request of the session, as the gateway has seen it last. Absent if it has none. */
+  pullRequest?: SessionPullRequest;
   /**
    * True once the session has used a personal key or sign-in of its creator; absent before. Requests that direct its agent then fail with
    * `FORBIDDEN` for other members, API keys and automations. They can still read, stop, fork, archive and delete it.
@@ -4881,6 +5350,28 @@ export interface SessionPatch {
   metadata?: Record<string, unknown>;
 }
 
+/** The pull request of a session. GitLab calls it a merge request. */
+export interface SessionPullRequest {
+  /** Number within the repository. */
+  number: number;
+  /** Page of the pull request. */
+  url: string;
+  /** Title of the pull request. */
+  title: string;
+  /** Whether it is open, or how it has ended. */
+  state: "open" | "closed" | "merged";
+  /** Whether it is not ready for review yet. */
+  draft: boolean;
+  /** Branch with the changes. */
+  head: string;
+  /** Branch that the changes are for. */
+  base: string;
+  /** Newest commit of `head`. */
+  commit: GitObjectId;
+  /** Checks of that commit. */
+  checks: PullRequestCheck[];
+}
+
 /** The repository that a session began with. */
 export interface SessionRepository {
   owner: RepositoryOwner;
@@ -4916,8 +5407,33 @@ export interface SessionRewound {
   filesLeft?: number;
   /** Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`. */
   pathsLeft?: WorkspacePath[];
+  /** Checkpoint that the repository of the workspace was restored to. Absent if the turn had none. */
+  checkpoint?: GitObjectId;
   /** User who rewound the turns. */
   userId: UserId;
+}
+
+/** The registered repository that a session began with. */
+export interface SessionSource {
+  repositoryId: RepositoryId;
+  kind: RepositoryKind;
+  /** Name of the repository when the session began. */
+  name: string;
+  /** Branch or tag that the session began from. Its changes are compared with it. */
+  ref: GitReference;
+  /** The session's own branch. No other one can be pushed. */
+  branch: GitReference;
+  /** Whether the session began with the uncommitted files of the folder. */
+  includeUncommitted: boolean;
+  /**
+   * `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
+   * next turn tries again.
+   */
+  state: "cloning" | "ready" | "failed";
+  /** Progress of cloning in percent. */
+  progress?: number;
+  /** Reason why cloning has failed. If the state is `ready`: what the clone lacks, for example a submodule. */
+  message?: ErrorMessage;
 }
 
 /** The status of a session changed. */
@@ -5051,6 +5567,9 @@ export interface SettingsUpdated {
   /** True if the user has discarded all values that were chosen before. */
   isReset?: boolean;
 }
+
+/** Command for the shell. */
+export type SetupCommand = string;
 
 /** Data of entries about sign-ins. */
 export interface SignInData {
@@ -5192,6 +5711,13 @@ export interface SkillScope {
   sessionId?: SessionId;
 }
 
+/** A path that a checkpoint does not contain. */
+export interface SkippedPath {
+  path: WorkspacePath;
+  /** `size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule. */
+  reason: "size" | "repository";
+}
+
 /**
  * Reason why versions of files were not stored.
  * - `files`: the workspace has more than `workspaceFiles` files, or more than twice as many folders.
@@ -5201,6 +5727,18 @@ export interface SkillScope {
  * - `stopped`: the turn was stopped or the gateway shut down before all files were checked.
  */
 export type SkippedReason = string | "files" | "bytes" | "unreadable" | "storage" | "stopped";
+
+/** A registered repository that a session begins with. */
+export interface SourceReference {
+  repositoryId: RepositoryId;
+  /** Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch. */
+  ref?: GitReference;
+  /**
+   * If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if
+   * `ref` is not the branch that is checked out.
+   */
+  includeUncommitted?: boolean;
+}
 
 /** Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted. */
 export interface SpendingLimit {

@@ -22,6 +22,10 @@ type EventWithoutItems = Extract<
       | "settings.updated"
       | "queue.updated"
       | "file_restored"
+      | `checkpoint.${string}`
+      | `commit.${string}`
+      | "pull_request.updated"
+      | `process.${string}`
       | "session_rewound";
   }
 >;

@@ -128,7 +128,8 @@ export class ViewDraft {
     }
     const change = turnChangeOf(event);
     // A limit that is exceeded between turns is shown at the end of the latest one.
-    const turnId = event.turnId ?? (event.type === "sandbox.limit_exceeded" ? this.#latestTurnId : undefined);
+    const turnId =
+      ("turnId" in event ? event.turnId : undefined) ?? (event.type === "sandbox.limit_exceeded" ? this.#latestTurnId : undefined);
     if (turnId === undefined || change === null) return;
     this.#hasNewRequests ||= (change.start ?? change.end) !== undefined || change.items?.some(({ type }) => type === "request") === true;
     this.#turn(turnId, event.type === "turn_started").merge(change);

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../../agents/process/sandbox.ts";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
-import { GitError, gitFailure, runGit } from "../../../sessions/git/run-git.ts";
+import { Git, GitError, gitFailure } from "../../../sessions/git/git.ts";
 
 export interface CloneOptions {
   readonly sandbox: Sandbox;
@@ -75,12 +75,9 @@ async function gitClone(
   mustSay: (line: string) => boolean = () => true,
 ): Promise<readonly string[] | null> {
   const identity = ["--config", `user.name=${author}`, "--config", `user.email=${author}`];
-  const { exitCode, lines } = await runGit(
-    sandbox,
+  const { exitCode, lines } = await new Git(sandbox, join(folder, ".."), environment).run(
     ["clone", "--progress", "--template=", "--no-recurse-submodules", ...identity, ...args, "--", url, folder],
     {
-      cwd: join(folder, ".."),
-      environment,
       signal,
       onLine(line) {
         const percent = percentOf(line);

@@ -1,3 +1,4 @@
+import { configVariables } from "../../../sessions/git/git.ts";
 import type { GithubAccess } from "./github-client.ts";
 
 /** A repository at GitHub. */
@@ -34,13 +35,4 @@ export function gitEnvironment(proxyUrl: string, host: string, { owner, name }: 
   ] as const;
   // Fail instead of asking for a password that nobody can enter.
   return { ...configVariables(settings), GIT_TERMINAL_PROMPT: "0" };
-}
-
-/** Returns settings of git as environment variables, which take precedence over all files. */
-export function configVariables(settings: readonly (readonly string[])[]): Record<string, string> {
-  const pairs = settings.flatMap(([key = "", value = ""], index) => [
-    [`GIT_CONFIG_KEY_${index}`, key],
-    [`GIT_CONFIG_VALUE_${index}`, value],
-  ]);
-  return { GIT_CONFIG_COUNT: String(settings.length), ...Object.fromEntries(pairs) };
 }

@@ -10,7 +10,7 @@ import { untilAborted } from "../../../../packages/async/timeout.ts";
 import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-runtime.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import type { StartingSession } from "../../../sessions/agent/provisions.ts";
-import { GitError } from "../../../sessions/git/run-git.ts";
+import { GitError } from "../../../sessions/git/git.ts";
 import type { SessionKey } from "../../../sessions/owners/owner-calls.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";

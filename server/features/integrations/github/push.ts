@@ -2,8 +2,8 @@ import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { resolveInside } from "../../../files/workspace/workspace-path.ts";
+import { Git, gitFailure } from "../../../sessions/git/git.ts";
 import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
-import { gitFailure, runGit } from "../../../sessions/git/run-git.ts";
 
 /** Prefix of the line by which `git push --porcelain` reports a branch that has the commit already. */
 const UP_TO_DATE = "=\t";
@@ -39,20 +39,22 @@ export async function push({ sandbox, workspace, scratch }: GitPlace, options: P
   }
   const limit = AbortSignal.timeout(PUSH_MS);
   const git = (args: readonly string[], variables = {}) =>
-    runGit(sandbox, args, {
-      cwd: scratch,
-      environment: { ...environment, GIT_DIR: join(scratch, "repository"), ...variables },
-      signal: AbortSignal.any([options.signal, limit]),
-    }).catch((error: unknown) => {
-      throw limit.aborted ? new GatewayError("INVALID_STATE", `Pushing took longer than ${PUSH_MS / 60_000} minutes.`) : error;
-    });
+    new Git(sandbox, scratch)
+      .run(args, {
+        environment: { ...environment, GIT_DIR: join(scratch, "repository"), ...variables },
+        signal: AbortSignal.any([options.signal, limit]),
+      })
+      .catch((error: unknown) => {
+        throw limit.aborted ? new GatewayError("INVALID_STATE", `Pushing took longer than ${PUSH_MS / 60_000} minutes.`) : error;
+      });
   await git(["init", "--quiet", "--bare", "--template="]);
   const ref = `refs/heads/${branch}`;
   // A lease without a value holds only while the branch does not exist, so nobody can create it between a check and the push.
   const lease = onlyNew ? [`--force-with-lease=${ref}:`] : [];
-  const { exitCode, lines } = await git(["push", "--porcelain", ...lease, "--", url, `${commit}:${ref}`], {
+  const { exitCode, output, ...pushed } = await git(["push", "--porcelain", ...lease, "--", url, `${commit}:${ref}`], {
     GIT_OBJECT_DIRECTORY: join(workspace, OBJECTS),
   });
+  const lines = [...pushed.lines, ...output.toString().split("\n")];
   if (onlyNew) return exitCode === 0 && !lines.some((line) => line.startsWith(UP_TO_DATE));
   if (exitCode === 0) return true;
   const isBehind = lines.some((line) => /non-fast-forward|fetch first/.test(line));

@@ -59,6 +59,7 @@ from .types import (
     SessionUnarchived,
     SessionUpdated,
     SettingValues,
+    SourceReference,
     StateSnapshot,
     Triggered,
     TurnId,
@@ -142,6 +143,7 @@ class GatewayMethods(ABC):
         name: Optional[SessionName] = None,
         project_id: Optional[ProjectId] = None,
         repository: Union[Optional[RepositoryReference], Unset] = UNSET,
+        source: Optional[SourceReference] = None,
         settings: Optional[SettingValues] = None,
         metadata: Optional[Mapping[str, Any]] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
@@ -158,6 +160,7 @@ class GatewayMethods(ABC):
         - project_id: Project that the session belongs to. By default it belongs to none.
         - repository: Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
           not connected, and with `NOT_FOUND` if the repository does not exist.
+        - source: Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.
         - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
@@ -172,6 +175,7 @@ class GatewayMethods(ABC):
                     "agentType": agent_type,
                     "name": name,
                     "projectId": project_id,
+                    "source": source,
                     "settings": settings,
                     "metadata": metadata,
                     "mcpServers": mcp_servers,

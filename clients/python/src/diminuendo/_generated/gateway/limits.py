@@ -143,6 +143,15 @@ CLONE_TIMEOUT: Final = 300000
 CLONE_BYTES: Final = 2147483648
 """Maximum size of a cloned repository with its history. In bytes."""
 
+CHECKPOINT_FILE_BYTES: Final = 104857600
+"""Maximum size of a file that a checkpoint stores, unless the file is staged or committed. In bytes."""
+
+CHECKPOINT_BYTES: Final = 2147483648
+"""Maximum size of the new content of a checkpoint, compressed. In bytes."""
+
+CHECKPOINT_TIMEOUT: Final = 120000
+"""Time for taking a checkpoint. In ms."""
+
 AGENT_START_TIMEOUT: Final = 120000
 """Time within which an agent must start. The agent catalogue can override it with `startMs`. In ms."""
 

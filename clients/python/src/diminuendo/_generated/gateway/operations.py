@@ -56,12 +56,16 @@ from .types import (
     AutomationTriggers,
     Budget,
     CatchUpPolicy,
+    ChangedFile,
+    Changes,
     Checkout,
     ClientEventId,
     ClientId,
     ClientTurnId,
+    CommitReceipt,
     CompanyName,
     ContentHash,
+    CopyFiles,
     Count,
     Credential,
     CredentialName,
@@ -71,6 +75,8 @@ from .types import (
     CreditGrant,
     Cursor,
     Day,
+    DeliveryKind,
+    DeliveryReceipt,
     Device,
     DeviceId,
     DevicePage,
@@ -85,6 +91,7 @@ from .types import (
     ExportExtent,
     ExportPage,
     FileContents,
+    FileDiff,
     FileEntry,
     FileId,
     FileIteration,
@@ -95,11 +102,14 @@ from .types import (
     FileVersion,
     Flag,
     FlagSet,
+    Folder,
+    FolderPage,
     GatewayClaim,
     GatewayClaimPage,
     GatewayId,
     GatewayPage,
     GatewayStatus,
+    GitObjectId,
     GitReference,
     GithubBranch,
     GithubBranchPage,
@@ -172,18 +182,26 @@ from .types import (
     ProjectPage,
     Prompt,
     PromptTemplate,
+    PushReceipt,
     QuietHours,
     ReachableChannels,
     Readiness,
     RecordedRun,
     RecordedRunPage,
+    Repository,
+    RepositoryBranch,
+    RepositoryBranchPage,
+    RepositoryId,
     RepositoryName,
     RepositoryOwner,
+    RepositoryPage,
     RepositoryReference,
+    RepositoryTitle,
     RequestId,
     ResumableUpload,
     ResumableUploadPage,
     RetriedJobs,
+    RewindPreview,
     RoleDefinition,
     RoleDefinitionPage,
     RoleName,
@@ -217,8 +235,10 @@ from .types import (
     SessionId,
     SessionName,
     SessionPage,
+    SessionPullRequest,
     SettingValues,
     Settings,
+    SetupCommand,
     SignInProvider,
     SignInProviderName,
     SignInProviderPage,
@@ -228,6 +248,7 @@ from .types import (
     SkillContent,
     SkillId,
     SkillPage,
+    SourceReference,
     SpendingLimits,
     StepName,
     Takeover,
@@ -649,6 +670,7 @@ class SessionsOperations:
         name: Optional[SessionName] = None,
         project_id: Optional[ProjectId] = None,
         repository: Union[Optional[RepositoryReference], Unset] = UNSET,
+        source: Optional[SourceReference] = None,
         settings: Optional[SettingValues] = None,
         metadata: Optional[Mapping[str, Any]] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
@@ -667,6 +689,7 @@ class SessionsOperations:
         - project_id: Project that the session belongs to.
         - repository: Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
           not connected, and with `NOT_FOUND` if the repository does not exist.
+        - source: Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.
         - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
@@ -690,6 +713,7 @@ class SessionsOperations:
                     "agentType": agent_type,
                     "name": name,
                     "projectId": project_id,
+                    "source": source,
                     "settings": settings,
                     "metadata": metadata,
                     "mcpServers": mcp_servers,
@@ -1826,6 +1850,736 @@ class SessionFilesOperations:
             },
         )
         return self._requester.read(request)
+
+
+class SessionRewindsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def preview(
+        self,
+        *,
+        session_id: SessionId,
+        turn_id: TurnId,
+    ) -> RewindPreview:
+        """Returns what a rewind would delete and restore. Changes no file. Fails like the rewind itself.
+
+        `GET /api/v1/sessions/{sessionId}/rewind`. Requires `session:write`.
+
+        Arguments:
+
+        - turn_id: First turn to rewind.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/rewind",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query={
+                "turnId": turn_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: RewindPreview = answer.body
+        return body
+
+
+class RepositoriesOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> RepositoryPage:
+        """Lists the tenant's repositories, newest first.
+
+        `GET /api/v1/repositories`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: RepositoryPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[Repository]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/repositories",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def create(
+        self,
+        *,
+        kind: Literal["folder", "git", "github", "gitlab", "gitea"],
+        location: str,
+        idempotency_key: Optional[str] = None,
+        name: Optional[RepositoryTitle] = None,
+        credential: Optional[CredentialName] = None,
+        setup_command: Optional[SetupCommand] = None,
+        copy_files: Optional[CopyFiles] = None,
+    ) -> Versioned[Repository]:
+        """Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
+        `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
+        registered already.
+
+        `POST /api/v1/repositories`. Requires `integration:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - kind: See `RepositoryKind`.
+        - location: Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password.
+        - name: Display name. By default the last part of `location`.
+        - credential: Credential of the tenant with the token for the server, or with `USER:PASSWORD`. The caller also needs `credential:manage`. Without it,
+          `github` uses the tenant's integration if that is for the same server.
+        - setup_command: Command that runs in each new clone before its first turn, such as `npm ci`.
+        - copy_files: Ignored files of a folder that each new clone gets, such as `.env`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/repositories",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {
+                    "kind": kind,
+                    "location": location,
+                },
+                {
+                    "name": name,
+                    "credential": credential,
+                    "setupCommand": setup_command,
+                    "copyFiles": copy_files,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def read(
+        self,
+        *,
+        repository_id: RepositoryId,
+    ) -> Versioned[Repository]:
+        """Returns a repository.
+
+        `GET /api/v1/repositories/{repositoryId}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def update(
+        self,
+        *,
+        repository_id: RepositoryId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        name: Optional[RepositoryTitle] = None,
+        credential: Union[Optional[CredentialName], Unset] = UNSET,
+        setup_command: Union[Optional[SetupCommand], Unset] = UNSET,
+        copy_files: Union[Optional[CopyFiles], Unset] = UNSET,
+    ) -> Versioned[Repository]:
+        """Updates a repository. Omitted fields stay unchanged.
+
+        `PATCH /api/v1/repositories/{repositoryId}`. Requires `integration:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - name: New display name.
+        - credential: New credential. The caller also needs `credential:manage`.
+        - setup_command: New command for new clones.
+        - copy_files: New list of ignored files for new clones.
+        """
+        request = Request(
+            "PATCH",
+            "/api/v1/repositories/{repositoryId}",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            body=gathered(
+                {},
+                {
+                    "name": name,
+                },
+                {
+                    "credential": credential,
+                    "setupCommand": setup_command,
+                    "copyFiles": copy_files,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def delete(
+        self,
+        *,
+        repository_id: RepositoryId,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
+        or deliver.
+
+        `DELETE /api/v1/repositories/{repositoryId}`. Requires `integration:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/repositories/{repositoryId}",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        await self._requester.request(request)
+
+    async def branches(
+        self,
+        *,
+        repository_id: RepositoryId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> RepositoryBranchPage:
+        """Lists the branches of a repository. Fails with `INVALID_STATE` until it is mirrored.
+
+        `GET /api/v1/repositories/{repositoryId}/branches`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}/branches",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: RepositoryBranchPage = answer.body
+        return body
+
+    def branches_all(
+        self,
+        *,
+        repository_id: RepositoryId,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[RepositoryBranch]:
+        """Iterates over all items of `branches` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}/branches",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+
+class FoldersOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        path: Optional[str] = None,
+    ) -> FolderPage:
+        """Lists folders on the gateway's machine, from which the tenant may register repositories.
+
+        `GET /api/v1/folders`. Requires `integration:manage`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - path: Absolute path of the folder whose folders are listed. Without it, the tenant's roots are listed: none if it may register no folders.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/folders",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "path": path,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: FolderPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+        path: Optional[str] = None,
+    ) -> AsyncIterator[Folder]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/folders",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "path": path,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+
+class SessionChangesOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+        scope: Optional[Literal["branch", "uncommitted", "turn"]] = None,
+        turn_id: Optional[TurnId] = None,
+    ) -> Changes:
+        """Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
+
+        `GET /api/v1/sessions/{sessionId}/changes`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        - scope: What the files are compared with.
+          - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
+          - `uncommitted`: HEAD.
+          - `turn`: the start of the turn `turnId` is compared with its end.
+        - turn_id: The turn. Required for the scope `turn`, and rejected for others.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/changes",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                    "scope": scope,
+                    "turnId": turn_id,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: Changes = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        session_id: SessionId,
+        limit: Optional[int] = None,
+        scope: Optional[Literal["branch", "uncommitted", "turn"]] = None,
+        turn_id: Optional[TurnId] = None,
+    ) -> AsyncIterator[ChangedFile]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/changes",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "scope": scope,
+                    "turnId": turn_id,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def diff(
+        self,
+        *,
+        session_id: SessionId,
+        from_: GitObjectId,
+        to: GitObjectId,
+        path: str,
+        old_path: Optional[str] = None,
+    ) -> FileDiff:
+        """Returns the difference of one file.
+
+        `GET /api/v1/sessions/{sessionId}/changes/diff`. Requires `session:read`.
+
+        Arguments:
+
+        - from_: Tree before the changes.
+        - to: Tree with the changes.
+        - path: Path of the file.
+        - old_path: Earlier path of a renamed file.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/changes/diff",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {
+                    "from": from_,
+                    "to": to,
+                    "path": path,
+                },
+                {
+                    "oldPath": old_path,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: FileDiff = answer.body
+        return body
+
+    def patch(
+        self,
+        *,
+        session_id: SessionId,
+        from_: GitObjectId,
+        to: GitObjectId,
+    ) -> AsyncIterator[bytes]:
+        """Downloads the difference as a patch for `git apply`, with binary files.
+
+        `GET /api/v1/sessions/{sessionId}/changes/patch`. Requires `session:read`.
+
+        Arguments:
+
+        - from_: Tree before the changes.
+        - to: Tree with the changes.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/changes/patch",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query={
+                "from": from_,
+                "to": to,
+            },
+        )
+        return self._requester.read(request)
+
+
+class SessionCommitsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def create(
+        self,
+        *,
+        session_id: SessionId,
+        message: str,
+        tree: GitObjectId,
+        idempotency_key: Optional[str] = None,
+        paths: Optional[Sequence[WorkspacePath]] = None,
+    ) -> CommitReceipt:
+        """Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with `CONFLICT` if
+        the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it.
+
+        `POST /api/v1/sessions/{sessionId}/commits`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - message: Message of the commit.
+        - tree: Tree of the working files that was reviewed: `to` of the changes.
+        - paths: Changed files to commit. By default all.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/commits",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {
+                    "message": message,
+                    "tree": tree,
+                },
+                {
+                    "paths": paths,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: CommitReceipt = answer.body
+        return body
+
+    async def deliver(
+        self,
+        *,
+        session_id: SessionId,
+        commit: GitObjectId,
+        idempotency_key: Optional[str] = None,
+        how: Optional[DeliveryKind] = None,
+        replaces: Optional[GitObjectId] = None,
+    ) -> DeliveryReceipt:
+        """Brings a commit into the folder of the session's repository. No hook of the folder runs. Fails with `CONFLICT`, and changes nothing, if
+        work in the folder would be lost; the details name the files. Fails with `INVALID_STATE` if the repository is no folder.
+
+        `POST /api/v1/sessions/{sessionId}/deliveries`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - commit: A commit of the session. For `apply` it can also be a checkpoint.
+        - how: Way of the delivery.
+        - replaces: For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/deliveries",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {
+                    "commit": commit,
+                },
+                {
+                    "how": how,
+                    "replaces": replaces,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: DeliveryReceipt = answer.body
+        return body
+
+
+class SessionPullRequestsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def push(
+        self,
+        *,
+        session_id: SessionId,
+        commit: GitObjectId,
+        idempotency_key: Optional[str] = None,
+        replaces: Optional[GitObjectId] = None,
+    ) -> PushReceipt:
+        """Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
+        contain. The detail for `/replaces` then names the commit by which the caller can confirm that they are replaced.
+
+        `POST /api/v1/sessions/{sessionId}/push`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - commit: A commit of the session.
+        - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/push",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            body=gathered(
+                {
+                    "commit": commit,
+                },
+                {
+                    "replaces": replaces,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: PushReceipt = answer.body
+        return body
+
+    async def read(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> SessionPullRequest:
+        """Returns the session's pull request with its current checks. Fails with `NOT_FOUND` if it has none.
+
+        `GET /api/v1/sessions/{sessionId}/pull-request`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/pull-request",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: SessionPullRequest = answer.body
+        return body
+
+    async def propose(
+        self,
+        *,
+        session_id: SessionId,
+        commit: GitObjectId,
+        title: GithubTitle,
+        replaces: Optional[GitObjectId] = None,
+        body: Optional[GithubText] = None,
+        base: Optional[GitReference] = None,
+        draft: Optional[bool] = None,
+    ) -> SessionPullRequest:
+        """Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
+        `INVALID_STATE` if the repository has no pull requests.
+
+        `PUT /api/v1/sessions/{sessionId}/pull-request`. Requires `session:write`.
+
+        Arguments:
+
+        - commit: A commit of the session.
+        - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
+        - body: Text in Markdown. Unchanged if it is omitted.
+        - base: Branch that the changes are for. By default the one that the session began from. Unchanged if it is omitted.
+        - draft: Whether it is not ready for review yet. Unchanged if it is omitted.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/sessions/{sessionId}/pull-request",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            body=gathered(
+                {
+                    "commit": commit,
+                    "title": title,
+                },
+                {
+                    "replaces": replaces,
+                    "body": body,
+                    "base": base,
+                    "draft": draft,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        answer_body: SessionPullRequest = answer.body
+        return answer_body
 
 
 class FilesOperations:
@@ -9083,6 +9837,12 @@ class GatewayOperations:
         self.session_queue = SessionQueueOperations(requester)
         self.session_settings = SessionSettingsOperations(requester)
         self.session_files = SessionFilesOperations(requester)
+        self.session_rewinds = SessionRewindsOperations(requester)
+        self.repositories = RepositoriesOperations(requester)
+        self.folders = FoldersOperations(requester)
+        self.session_changes = SessionChangesOperations(requester)
+        self.session_commits = SessionCommitsOperations(requester)
+        self.session_pull_requests = SessionPullRequestsOperations(requester)
         self.files = FilesOperations(requester)
         self.file_links = FileLinksOperations(requester)
         self.uploads = UploadsOperations(requester)

@@ -303,6 +303,97 @@ class SessionRepository(TypedDict):
     """Reason why cloning has failed."""
 
 
+RepositoryId: TypeAlias = str
+"""ID of a registered repository, assigned by the gateway."""
+
+RepositoryKind: TypeAlias = Union[
+    str,
+    Literal["folder"],
+    Literal["git"],
+    Literal["github"],
+    Literal["gitlab"],
+    Literal["gitea"],
+]
+"""Place of a repository.
+- `folder`: a folder on the gateway's machine.
+- `git`: any server that serves git over HTTPS.
+- `github`, `gitlab`: a repository at that service, with pull requests and checks.
+- `gitea`: the same at Gitea or Forgejo.
+"""
+
+
+class SessionSource(TypedDict):
+    """The registered repository that a session began with."""
+
+    repositoryId: RepositoryId
+    kind: RepositoryKind
+    name: str
+    """Name of the repository when the session began."""
+    ref: GitReference
+    """Branch or tag that the session began from. Its changes are compared with it."""
+    branch: GitReference
+    """The session's own branch. No other one can be pushed."""
+    includeUncommitted: bool
+    """Whether the session began with the uncommitted files of the folder."""
+    state: Literal["cloning", "ready", "failed"]
+    """`cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
+    next turn tries again.
+    """
+    progress: NotRequired[int]
+    """Progress of cloning in percent."""
+    message: NotRequired[ErrorMessage]
+    """Reason why cloning has failed. If the state is `ready`: what the clone lacks, for example a submodule."""
+
+
+class ChangeTotals(TypedDict):
+    """Size of a difference between two trees."""
+
+    files: Count
+    """Number of changed files."""
+    additions: Count
+    """Number of added lines."""
+    deletions: Count
+    """Number of deleted lines."""
+
+
+GitObjectId: TypeAlias = str
+"""Full hash of a commit or tree."""
+
+
+class PullRequestCheck(TypedDict):
+    """A check of the newest commit of a pull request, such as a job of CI."""
+
+    name: str
+    """Name of the check."""
+    state: Literal["pending", "passed", "failed", "skipped"]
+    """Result of the check."""
+    url: NotRequired[str]
+    """Page with the details. Absent if it has none."""
+
+
+class SessionPullRequest(TypedDict):
+    """The pull request of a session. GitLab calls it a merge request."""
+
+    number: int
+    """Number within the repository."""
+    url: str
+    """Page of the pull request."""
+    title: str
+    """Title of the pull request."""
+    state: Literal["open", "closed", "merged"]
+    """Whether it is open, or how it has ended."""
+    draft: bool
+    """Whether it is not ready for review yet."""
+    head: str
+    """Branch with the changes."""
+    base: str
+    """Branch that the changes are for."""
+    commit: GitObjectId
+    """Newest commit of `head`."""
+    checks: list[PullRequestCheck]
+    """Checks of that commit."""
+
+
 class Session(TypedDict):
     """A conversation with one agent in one workspace."""
 
@@ -333,7 +424,13 @@ class Session(TypedDict):
     opened for none.
     """
     repository: NotRequired[SessionRepository]
-    """Repository in the workspace. Absent if the session began without one."""
+    """Repository at GitHub that is in the workspace. Absent if the session began without one, or with `source`."""
+    source: NotRequired[SessionSource]
+    """Registered repository that is in the workspace. Absent if the session began without one."""
+    changes: NotRequired[ChangeTotals]
+    """Size of the changes against the merge base, as of the newest checkpoint. Absent if there is none."""
+    pullRequest: NotRequired[SessionPullRequest]
+    """The newest pull request of the session, as the gateway has seen it last. Absent if it has none."""
     isPersonal: NotRequired[bool]
     """True once the session has used a personal key or sign-in of its creator; absent before. Requests that direct its agent then fail with
     `FORBIDDEN` for other members, API keys and automations. They can still read, stop, fork, archive and delete it.
@@ -582,6 +679,21 @@ class ActivitySynced(TypedDict):
 
 AddressRange: TypeAlias = str
 """IP address, or a range in CIDR notation, for example `203.0.113.7`, `10.0.0.0/8` or `2001:db8::/32`."""
+
+WorkspacePath: TypeAlias = str
+"""Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
+path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
+"""
+
+
+class AffectedFiles(TypedDict):
+    """Files that a rewind affects in one way."""
+
+    count: Count
+    """Number of the files."""
+    paths: list[WorkspacePath]
+    """Their paths in alphabetical order, at most 1,000."""
+
 
 AgentKind: TypeAlias = Union[
     str,
@@ -1758,12 +1870,72 @@ class ChangeQueuedTurn(TypedDict):
     """
 
 
+class ChangedFile(TypedDict):
+    """A file that differs between two trees."""
+
+    path: WorkspacePath
+    oldPath: NotRequired[WorkspacePath]
+    """Earlier path of a renamed file."""
+    change: Literal["created", "modified", "deleted", "renamed"]
+    """Kind of change."""
+    mode: Literal["file", "executable", "link", "submodule"]
+    """Type of the file; for a deleted one, its earlier type."""
+    oldMode: NotRequired[Literal["file", "executable", "link", "submodule"]]
+    """Earlier type. Present if it has changed."""
+    additions: Count
+    """Number of added lines; 0 for a binary file."""
+    deletions: Count
+    """Number of deleted lines; 0 for a binary file."""
+    binary: bool
+    """Whether git treats the file as binary."""
+    uncommitted: NotRequired[bool]
+    """True if the working file differs from HEAD, so that a pull request would lack that part. Absent otherwise, and for a turn."""
+    hook: NotRequired[bool]
+    """True if the file is a git hook or configures hooks, and so may run on the machine of whoever checks it out. Absent otherwise."""
+
+
 class ChangedTurn(TypedDict):
     """New text of a queued turn."""
 
     turnId: TurnId
     text: Prompt
     """The new prompt."""
+
+
+class CommitSummary(TypedDict):
+    """A commit of a session."""
+
+    commit: GitObjectId
+    subject: str
+    """First line of its message."""
+
+
+class SkippedPath(TypedDict):
+    """A path that a checkpoint does not contain."""
+
+    path: WorkspacePath
+    reason: Literal["size", "repository"]
+    """`size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule."""
+
+
+Changes = TypedDict(
+    "Changes",
+    {
+        "items": list[ChangedFile],
+        "nextCursor": Optional[Cursor],
+        "from": GitObjectId,
+        "to": GitObjectId,
+        "totals": ChangeTotals,
+        "checkpoint": GitObjectId,
+        "head": Optional[GitObjectId],
+        "branch": NotRequired[str],
+        "hasUncommitted": bool,
+        "commits": list[CommitSummary],
+        "skipped": NotRequired[list[SkippedPath]],
+        "warning": NotRequired[ErrorMessage],
+    },
+)
+"""A page of the files that differ between two trees, sorted by path."""
 
 
 class Checkout(TypedDict):
@@ -1777,6 +1949,45 @@ class Checkout(TypedDict):
     """Branch that is checked out. Absent if there is none."""
     commit: NotRequired[str]
     """Hash of the latest commit. Absent if there is none."""
+
+
+class CheckpointCreated(TypedDict):
+    """The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent
+    for workspaces that are git repositories.
+    """
+
+    type: Literal["checkpoint.created"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: NotRequired[TurnId]
+    """Turn before or after which it was taken. Absent between turns."""
+    moment: Literal["before_turn", "after_turn", "other"]
+    """Occasion of the checkpoint. `other` is a new clone, a review, a commit or a rewind."""
+    checkpoint: GitObjectId
+    """ID of the checkpoint. Equal states have equal IDs."""
+    tree: GitObjectId
+    """Tree of the working files."""
+    head: Optional[GitObjectId]
+    """Commit that was checked out; null if the branch has no commit yet."""
+    branch: NotRequired[str]
+    """Branch that was checked out. Absent if HEAD was detached."""
+    skipped: NotRequired[list[SkippedPath]]
+    """Paths that it does not contain, at most `rewindPaths`. Absent if there are none."""
+
+
+class CheckpointFailed(TypedDict):
+    """A checkpoint could not be taken. The turn is not affected. A rewind to this point restores the versions of files only."""
+
+    type: Literal["checkpoint.failed"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: NotRequired[TurnId]
+    """Turn before or after which it was to be taken. Absent between turns."""
+    message: ErrorMessage
 
 
 class ClaimCount(TypedDict):
@@ -1808,6 +2019,48 @@ class CommandsUpdated(TypedDict):
     """Time of the event, in Unix milliseconds."""
     commands: list[AgentCommand]
     """All commands that the agent understands. They replace the earlier ones."""
+
+
+class CommitCreated(TypedDict):
+    """A user has committed files of the workspace."""
+
+    type: Literal["commit.created"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    commit: GitObjectId
+    subject: str
+    """First line of the commit's message."""
+    userId: UserId
+    """User who made the commit."""
+
+
+class CommitDelivered(TypedDict):
+    """A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that."""
+
+    type: Literal["commit.delivered"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    commit: GitObjectId
+    how: Literal["branch", "merge", "apply", "push"]
+    """Way of the delivery; see `DeliveryKind`."""
+    branch: NotRequired[str]
+    """Branch that has the commit now. Absent for `apply`."""
+    userId: UserId
+    """User who delivered the commit."""
+
+
+class CommitReceipt(TypedDict):
+    """Result of committing."""
+
+    commit: GitObjectId
+    tree: GitObjectId
+    """Tree of the commit."""
+    expectedTree: NotRequired[GitObjectId]
+    """Tree that was to be committed. Present if a hook has changed the commit: review the difference before delivering it."""
 
 
 CompanyName: TypeAlias = str
@@ -2147,6 +2400,13 @@ class ContextSize(TypedDict):
     """Tokens that the context can hold."""
 
 
+CopyFilePattern: TypeAlias = str
+"""Pattern of files, written like a line of `.gitignore`."""
+
+CopyFiles: TypeAlias = list[CopyFilePattern]
+"""Patterns of files, written like the lines of `.gitignore`."""
+
+
 class RepositoryReference(TypedDict):
     """A repository that a session begins with."""
 
@@ -2154,6 +2414,18 @@ class RepositoryReference(TypedDict):
     name: RepositoryName
     ref: NotRequired[GitReference]
     """Branch or tag to check out. By default the repository's default branch."""
+
+
+class SourceReference(TypedDict):
+    """A registered repository that a session begins with."""
+
+    repositoryId: RepositoryId
+    ref: NotRequired[GitReference]
+    """Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch."""
+    includeUncommitted: NotRequired[bool]
+    """If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if
+    `ref` is not the branch that is checked out.
+    """
 
 
 class SettingValues(TypedDict):
@@ -2215,6 +2487,8 @@ class CreateSession(TypedDict):
     """Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
     not connected, and with `NOT_FOUND` if the repository does not exist.
     """
+    source: NotRequired[SourceReference]
+    """Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project."""
     settings: NotRequired[SettingValues]
     """Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
     agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
@@ -2290,6 +2564,28 @@ class DeleteSession(TypedDict):
     sessionId: SessionId
 
 
+DeliveryKind: TypeAlias = Literal[
+    "branch",
+    "merge",
+    "apply",
+]
+"""Way in which work gets into the folder of a repository.
+- `branch`: the folder gets the session's branch. Its files and its HEAD stay unchanged.
+- `merge`: the commit is merged into the branch that is checked out.
+- `apply`: the difference since the session began is applied to the working files, without a commit.
+"""
+
+
+class DeliveryReceipt(TypedDict):
+    """Result of a delivery."""
+
+    how: DeliveryKind
+    branch: NotRequired[str]
+    """Branch of the folder that has the work now. Absent for `apply`."""
+    commit: NotRequired[GitObjectId]
+    """Newest commit of that branch. Absent for `apply`."""
+
+
 class DependencyCheck(TypedDict):
     """Result of checking a dependency of the gateway."""
 
@@ -2329,6 +2625,21 @@ class DevicePage(TypedDict):
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class DiffHunk(TypedDict):
+    """Changed lines of a file, with the lines around them."""
+
+    oldStart: Count
+    """Number of its first line in the earlier file."""
+    oldLines: Count
+    """Number of its lines in the earlier file."""
+    newStart: Count
+    """Number of its first line in the new file."""
+    newLines: Count
+    """Number of its lines in the new file."""
+    lines: list[str]
+    """Lines as in a unified diff: each begins with a space, `+`, `-` or a backslash, and has no line feed."""
 
 
 class SessionState(TypedDict):
@@ -2882,11 +3193,6 @@ class UsageUpdated(TypedDict):
     """Price so far of a turn that is not charged, as in `TurnUsage`."""
 
 
-WorkspacePath: TypeAlias = str
-"""Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
-"""
-
 Iteration: TypeAlias = int
 """Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file."""
 
@@ -3057,8 +3363,68 @@ class SessionRewound(TypedDict):
     """Number of files that keep their content, because the earlier one is unknown or not stored. Absent if there are none."""
     pathsLeft: NotRequired[list[WorkspacePath]]
     """Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`."""
+    checkpoint: NotRequired[GitObjectId]
+    """Checkpoint that the repository of the workspace was restored to. Absent if the turn had none."""
     userId: UserId
     """User who rewound the turns."""
+
+
+class PullRequestUpdated(TypedDict):
+    """The session's pull request was created, or its commit, title, state or checks have changed."""
+
+    type: Literal["pull_request.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    pullRequest: SessionPullRequest
+
+
+ProcessId: TypeAlias = str
+"""ID of a process that the gateway runs for a session."""
+
+
+class ProcessStarted(TypedDict):
+    """The gateway has started a command in the workspace."""
+
+    type: Literal["process.started"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    processId: ProcessId
+    purpose: Union[str, Literal["setup"]]
+    """`setup` is the `setupCommand` of the session's repository. The first turn waits for it."""
+    command: str
+    """The command line."""
+
+
+class ProcessOutput(TypedDict):
+    """Output of a running command, without secrets."""
+
+    type: Literal["process.output"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    processId: ProcessId
+    data: str
+    """Next part of the standard output and standard error."""
+
+
+class ProcessExited(TypedDict):
+    """A command of `process.started` has ended."""
+
+    type: Literal["process.exited"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    processId: ProcessId
+    exitCode: Optional[int]
+    """Exit code; null if the command was killed or could not be started."""
+    message: NotRequired[ErrorMessage]
+    """Reason why there is no exit code."""
 
 
 DurableEvent: TypeAlias = Union[
@@ -3103,6 +3469,14 @@ DurableEvent: TypeAlias = Union[
     McpServerFailed,
     FileRestored,
     SessionRewound,
+    CheckpointCreated,
+    CheckpointFailed,
+    CommitCreated,
+    CommitDelivered,
+    PullRequestUpdated,
+    ProcessStarted,
+    ProcessOutput,
+    ProcessExited,
 ]
 """Any event of a session's log."""
 
@@ -3353,6 +3727,21 @@ class FileContents(TypedDict):
     """The version, if this is a stored one."""
 
 
+class FileDiff(TypedDict):
+    """The difference of one file."""
+
+    hunks: list[DiffHunk]
+    """Empty if the file is binary or too large."""
+    binary: bool
+    """Whether git treats the file as binary."""
+    tooLarge: NotRequired[bool]
+    """True if a version exceeds `fileBytes`. Absent otherwise."""
+    oldContent: NotRequired[str]
+    """Earlier text. Absent if the file did not exist, is binary or is too large."""
+    newContent: NotRequired[str]
+    """New text. Absent if the file was deleted, is binary or is too large."""
+
+
 class FileEntry(TypedDict):
     """An entry of a folder."""
 
@@ -3485,6 +3874,24 @@ class FlagsChanged(TypedDict):
     type: Literal["flags_changed"]
     flags: list[FlagName]
     """Names of the flags in alphabetical order."""
+
+
+class Folder(TypedDict):
+    """A folder on the gateway's machine."""
+
+    path: str
+    """Absolute path of the folder."""
+    isRepository: bool
+    """Whether it is the top folder of a git repository."""
+
+
+class FolderPage(TypedDict):
+    """A page of folders, sorted by path."""
+
+    items: list[Folder]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
 class Fork(TypedDict):
@@ -4567,11 +4974,33 @@ class NewAutomation(TypedDict):
     """
 
 
+class NewCommit(TypedDict):
+    """Request body for committing files of the workspace."""
+
+    message: str
+    """Message of the commit."""
+    tree: GitObjectId
+    """Tree of the working files that was reviewed: `to` of the changes."""
+    paths: NotRequired[list[WorkspacePath]]
+    """Changed files to commit. By default all."""
+
+
 class NewCredential(TypedDict):
     """Request body for creating or replacing a credential."""
 
     value: str
     """Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn."""
+
+
+class NewDelivery(TypedDict):
+    """Request body for bringing work into the folder of a repository."""
+
+    commit: GitObjectId
+    """A commit of the session. For `apply` it can also be a checkpoint."""
+    how: NotRequired[DeliveryKind]
+    """Way of the delivery."""
+    replaces: NotRequired[GitObjectId]
+    """For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it."""
 
 
 class NewDevice(TypedDict):
@@ -4717,6 +5146,41 @@ class NewProject(TypedDict):
     """Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names."""
 
 
+class NewPush(TypedDict):
+    """Request body for pushing a commit."""
+
+    commit: GitObjectId
+    """A commit of the session."""
+    replaces: NotRequired[GitObjectId]
+    """The commit of the branch at the server that may be replaced although `commit` does not contain it."""
+
+
+RepositoryTitle: TypeAlias = str
+"""Display name of a repository."""
+
+SetupCommand: TypeAlias = str
+"""Command for the shell."""
+
+
+class NewRepository(TypedDict):
+    """Request body for registering a repository."""
+
+    kind: Literal["folder", "git", "github", "gitlab", "gitea"]
+    """See `RepositoryKind`."""
+    location: str
+    """Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password."""
+    name: NotRequired[RepositoryTitle]
+    """Display name. By default the last part of `location`."""
+    credential: NotRequired[CredentialName]
+    """Credential of the tenant with the token for the server, or with `USER:PASSWORD`. The caller also needs `credential:manage`. Without it,
+    `github` uses the tenant's integration if that is for the same server.
+    """
+    setupCommand: NotRequired[SetupCommand]
+    """Command that runs in each new clone before its first turn, such as `npm ci`."""
+    copyFiles: NotRequired[CopyFiles]
+    """Ignored files of a folder that each new clone gets, such as `.env`."""
+
+
 class NewRole(TypedDict):
     """Request body for creating or replacing a role."""
 
@@ -4847,6 +5311,8 @@ class NewSession(TypedDict):
     """Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
     not connected, and with `NOT_FOUND` if the repository does not exist.
     """
+    source: NotRequired[SourceReference]
+    """Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project."""
     settings: NotRequired[SettingValues]
     """Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
     agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
@@ -5131,6 +5597,22 @@ class ProjectPatch(TypedDict):
     """New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole."""
 
 
+class PullRequestProposal(TypedDict):
+    """Request body for creating or updating the pull request of a session."""
+
+    commit: GitObjectId
+    """A commit of the session."""
+    replaces: NotRequired[GitObjectId]
+    """The commit of the branch at the server that may be replaced although `commit` does not contain it."""
+    title: GithubTitle
+    body: NotRequired[GithubText]
+    """Text in Markdown. Unchanged if it is omitted."""
+    base: NotRequired[GitReference]
+    """Branch that the changes are for. By default the one that the session began from. Unchanged if it is omitted."""
+    draft: NotRequired[bool]
+    """Whether it is not ready for review yet. Unchanged if it is omitted."""
+
+
 class PurgeProgress(TypedDict):
     """Progress of a purge."""
 
@@ -5138,6 +5620,14 @@ class PurgeProgress(TypedDict):
     """Name of the step that is running, for example `sessions`. New versions of the gateway add steps."""
     error: NotRequired[str]
     """Reason for which the last attempt of the step failed. The gateway repeats it. Absent if it did not fail."""
+
+
+class PushReceipt(TypedDict):
+    """Result of a push."""
+
+    commit: GitObjectId
+    branch: str
+    """Branch at the server that has the commit."""
 
 
 class QueuedTurn(TypedDict):
@@ -5216,6 +5706,75 @@ class RenameSession(TypedDict):
     """New display name of the session."""
 
 
+class Repository(TypedDict):
+    """A git repository that sessions can begin with. The gateway keeps a mirror of it, from which each session gets its own clone."""
+
+    id: RepositoryId
+    name: RepositoryTitle
+    kind: RepositoryKind
+    location: str
+    """Real path of the folder, or URL of the repository."""
+    credential: NotRequired[CredentialName]
+    """Credential of the tenant with the token for the server."""
+    setupCommand: NotRequired[SetupCommand]
+    """Command that runs in each new clone before its first turn, such as `npm ci`."""
+    copyFiles: NotRequired[CopyFiles]
+    """Ignored files of a folder that each new clone gets, such as `.env`."""
+    state: Literal["mirroring", "ready", "failed"]
+    """`mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again."""
+    progress: NotRequired[int]
+    """Progress of mirroring in percent."""
+    message: NotRequired[ErrorMessage]
+    """Reason why mirroring has failed."""
+    defaultBranch: NotRequired[str]
+    """Branch that sessions begin from by default. Absent while it is unknown."""
+    uncommittedFiles: NotRequired[Count]
+    """Number of files of a folder that differ from its HEAD or are untracked. Only present when a single repository is read."""
+    createdBy: UserId
+    """User who registered the repository."""
+    createdAt: Instant
+    """Time of the registration."""
+
+
+class RepositoryBranch(TypedDict):
+    """A branch of a repository."""
+
+    name: str
+    """Name of the branch."""
+    commit: GitObjectId
+
+
+class RepositoryBranchPage(TypedDict):
+    """A page of branches, sorted by name."""
+
+    items: list[RepositoryBranch]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class RepositoryPage(TypedDict):
+    """A page of repositories, newest first."""
+
+    items: list[Repository]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class RepositoryPatch(TypedDict):
+    """Request body for changing a repository. Omitted fields stay unchanged, and null removes a field."""
+
+    name: NotRequired[RepositoryTitle]
+    """New display name."""
+    credential: NotRequired[Optional[CredentialName]]
+    """New credential. The caller also needs `credential:manage`."""
+    setupCommand: NotRequired[Optional[SetupCommand]]
+    """New command for new clones."""
+    copyFiles: NotRequired[Optional[CopyFiles]]
+    """New list of ignored files for new clones."""
+
+
 class RestoreFile(TypedDict):
     """Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails
     with `TURN_IN_PROGRESS` while a turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.
@@ -5273,6 +5832,23 @@ class Rewind(TypedDict):
 
     turnId: TurnId
     """First turn to rewind."""
+
+
+class RewindPreview(TypedDict):
+    """What a rewind would do to the workspace as it is now."""
+
+    deleted: AffectedFiles
+    """Files that it would delete."""
+    restored: AffectedFiles
+    """Files that would get their earlier content or mode, or be created again."""
+    left: AffectedFiles
+    """Files that would stay as they are, because their earlier state is unknown or not stored."""
+    commits: list[CommitSummary]
+    """Commits that would no longer be checked out, newest first, at most 100."""
+    deliveredCommits: list[GitObjectId]
+    """Those of `commits` that were pushed or delivered. They stay where they went."""
+    branch: NotRequired[str]
+    """Branch that would be checked out. Present if it is another one than now."""
 
 
 class RewindSession(TypedDict):

@@ -1,0 +1,15 @@
+import type { NewRepository } from "../../../../generated/gateway/types.ts";
+
+/** The folder or server that a repository comes from: a registered repository, or one of the tenant's GitHub integration. */
+export interface Origin {
+  readonly tenantId: string;
+  readonly kind: NewRepository["kind"];
+  /** Real path of the folder, or URL of the repository without credentials. */
+  readonly location: string;
+  /** Absolute path of its mirror, which may not exist yet. The mirror has the origin's `refs/heads` and `refs/tags`, and its HEAD. */
+  readonly mirror: string;
+  /** Name of the tenant's credential for the server; null if there is none. */
+  readonly credential: string | null;
+  readonly setupCommand: string | null;
+  readonly copyFiles: readonly string[];
+}

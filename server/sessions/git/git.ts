@@ -1,0 +1,209 @@
+import type { Readable } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import { minimalEnvironment } from "../../agents/process/process-environment.ts";
+import { type Command, ProcessGroup, type RunningProcess } from "../../agents/process/process-group.ts";
+import type { Sandbox } from "../../agents/process/sandbox.ts";
+import { AgentError } from "../../agents/runtime/agent-runtime.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+
+/** Git cannot do its work. The message is safe for clients. */
+export class GitError extends Error {
+  override readonly name = "GitError";
+}
+
+type Variables = Readonly<Record<string, string>>;
+
+export interface GitCall {
+  /** Variables in addition to those of the `Git`. */
+  readonly environment?: Variables | undefined;
+  /** Standard input; empty by default. If a stream fails, git is stopped and the call fails with that error. */
+  readonly input?: string | Uint8Array | AsyncIterable<Uint8Array> | undefined;
+  /** Stops git. The call then fails with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+  /** Receives each line of standard error. Lines for which it returns true are not part of `lines`. */
+  readonly onLine?: ((line: string) => boolean) | undefined;
+}
+
+/** How git has ended. */
+export interface GitExit {
+  readonly exitCode: number;
+  /** The last lines of standard error. */
+  readonly lines: readonly string[];
+}
+
+/** Settings of the machine do not count, because filters, hooks and helpers that they name would run for files of the repository. */
+const ISOLATED = {
+  GIT_CONFIG_NOSYSTEM: "1",
+  GIT_CONFIG_GLOBAL: "/dev/null",
+  GIT_ATTR_NOSYSTEM: "1",
+  GIT_ALLOW_PROTOCOL: "http",
+  GIT_ASKPASS: "true",
+  GIT_TERMINAL_PROMPT: "0",
+  GIT_OPTIONAL_LOCKS: "0",
+  GIT_NO_REPLACE_OBJECTS: "1",
+  // The gateway reads HEAD and branches from their files.
+  GIT_DEFAULT_REF_FORMAT: "files",
+  LC_ALL: "C",
+};
+const GRACE_MS = 1000;
+/** Maximum number of lines that are returned. A server can send any number of them. */
+const MAX_LINES = 200;
+/** Maximum length of a line, in UTF-16 code units. The rest is dropped. */
+const MAX_LINE_LENGTH = 8192;
+/** Maximum size of the output that is held in memory. */
+const MAX_OUTPUT_BYTES = 256 * 1024 * 1024;
+
+/**
+ * Runs git in one folder. All methods throw a `GitError` if it cannot be started or is killed.
+ *
+ * Without isolation, git in a sandbox has the gateway's rights: never let it read the configuration of a workspace's repository then,
+ * which can name programs.
+ */
+export class Git {
+  readonly #sandbox: Pick<Sandbox, "start">;
+  readonly #cwd: string;
+  readonly #environment: Variables;
+
+  /** @param sandbox one of `GitSandboxes`. The output of git in it is untrusted */
+  constructor(sandbox: Pick<Sandbox, "start">, cwd: string, environment: Variables = {}) {
+    this.#sandbox = sandbox;
+    this.#cwd = cwd;
+    this.#environment = environment;
+  }
+
+  /** Returns git outside of any sandbox, for repositories that no session can write: mirrors, stores and the folders of users. */
+  static outside(cwd: string, environment: Variables = {}): Git {
+    return new Git({ start: (command) => ProcessGroup.start(command) }, cwd, environment);
+  }
+
+  /** Returns the same git with further variables. */
+  with(environment: Variables): Git {
+    return new Git(this.#sandbox, this.#cwd, { ...this.#environment, ...environment });
+  }
+
+  /** Runs a command, and returns its output with any exit code. */
+  async run(args: readonly string[], call: GitCall = {}): Promise<GitExit & { readonly output: Buffer }> {
+    const pieces: Buffer[] = [];
+    let bytes = 0;
+    const exit = await this.read(args, call, async (output) => {
+      for await (const piece of output as AsyncIterable<Buffer>) {
+        bytes += piece.length;
+        if (bytes > MAX_OUTPUT_BYTES) throw new GitError("The output of git is too large.");
+        pieces.push(piece);
+      }
+    });
+    return { ...exit, output: Buffer.concat(pieces) };
+  }
+
+  /** Returns the output of a command. @throws GitError unless it succeeds */
+  async bytes(args: readonly string[], call: GitCall = {}): Promise<Buffer> {
+    const { output, ...exit } = await this.run(args, call);
+    expectSuccess(exit);
+    return output;
+  }
+
+  /** Like `bytes`, as text without the last line feed. */
+  async text(args: readonly string[], call: GitCall = {}): Promise<string> {
+    return (await this.bytes(args, call)).toString().replace(/\n$/, "");
+  }
+
+  /** Runs a command, and passes its output to a function that reads all of it. If that fails, git is stopped. */
+  async read(args: readonly string[], call: GitCall, consume: (output: Readable) => Promise<unknown>): Promise<GitExit> {
+    const { input = "", signal, onLine } = call;
+    signal?.throwIfAborted();
+    const env = { ...minimalEnvironment(process.env), ...ISOLATED, ...this.#environment, ...call.environment };
+    const git = await this.#start({ command: "git", args, cwd: this.#cwd, env, shell: false });
+    const failures: unknown[] = [];
+    const fail = (error: unknown) => {
+      failures.push(error);
+      git.stdout.resume();
+      void git.end(GRACE_MS);
+    };
+    const abort = () => fail(signal?.reason);
+    // In a cluster, the start may have waited for the guard.
+    if (signal?.aborted) abort();
+    else signal?.addEventListener("abort", abort);
+    const [{ exitCode }, lines] = await Promise.all([
+      git.ended,
+      lastLines(git.stderr, onLine),
+      consume(git.stdout).catch(fail),
+      write(input, git, fail),
+    ]);
+    signal?.removeEventListener("abort", abort);
+    // The output breaks off if the sandbox ends.
+    const [failure] = failures.filter((error) => exitCode !== null || !isBrokenStream(error));
+    if (failure !== undefined) throw failure;
+    if (exitCode === null) throw new GitError("Git was stopped, for example by a limit of the session's sandbox.");
+    return { exitCode, lines };
+  }
+
+  async #start(command: Command): Promise<RunningProcess> {
+    try {
+      return await this.#sandbox.start(command);
+    } catch (error) {
+      if (error instanceof AgentError) throw new GitError(safeMessage(error.message));
+      if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+      throw new GitError(
+        "Git is not installed on the gateway's machine. Install it, also in the image of a sandbox that has one, and try again.",
+      );
+    }
+  }
+}
+
+/** @throws GitError with the reason that git has given, unless it has succeeded */
+export function expectSuccess({ exitCode, lines }: GitExit, summary = "Git has failed."): void {
+  if (exitCode !== 0) throw new GitError(gitFailure(summary, lines));
+}
+
+/** Returns why git has failed, in its own words. */
+export function gitFailure(summary: string, lines: readonly string[]): string {
+  const reasons = lines.filter((line) => /^(fatal|error|remote): /.test(line)).map((line) => line.replace(/^\w+: /, ""));
+  return safeMessage(`${summary} ${reasons.join(" ")}`);
+}
+
+/** Returns settings of git as environment variables, which take precedence over all files. */
+export function configVariables(settings: readonly (readonly string[])[]): Record<string, string> {
+  const pairs = settings.flatMap(([key = "", value = ""], index) => [
+    [`GIT_CONFIG_KEY_${index}`, key],
+    [`GIT_CONFIG_VALUE_${index}`, value],
+  ]);
+  return { GIT_CONFIG_COUNT: String(settings.length), ...Object.fromEntries(pairs) };
+}
+
+/** Writes the input of git. Git may exit without reading all of it, and its exit code then counts. */
+async function write(input: NonNullable<GitCall["input"]>, { stdin }: RunningProcess, fail: (error: unknown) => void): Promise<void> {
+  if (typeof input === "string" || input instanceof Uint8Array) return void stdin.end(input);
+  async function* watched(pieces: AsyncIterable<Uint8Array>) {
+    try {
+      for await (const piece of pieces) yield piece;
+    } catch (error) {
+      if (!stdin.destroyed) fail(error);
+    }
+  }
+  await pipeline(watched(input), stdin).catch(() => undefined);
+}
+
+function isBrokenStream(error: unknown): boolean {
+  return /^ERR_(STREAM|HTTP2)_/.test(String((error as NodeJS.ErrnoException | undefined)?.code));
+}
+
+/** Returns the last lines that are not empty. Those of progress end with a carriage return. */
+async function lastLines(output: Readable, onLine: GitCall["onLine"]): Promise<string[]> {
+  const kept: string[] = [];
+  const add = (line: string) => {
+    if (line !== "" && !onLine?.(line)) kept.push(line);
+    if (kept.length > MAX_LINES) kept.shift();
+  };
+  let begun = "";
+  try {
+    for await (const text of output.setEncoding("utf8")) {
+      const lines = `${begun}${text}`.split(/[\r\n]/).map((line) => line.slice(0, MAX_LINE_LENGTH));
+      begun = lines.pop() ?? "";
+      for (const line of lines) add(line);
+    }
+  } catch (error) {
+    if (!isBrokenStream(error)) throw error;
+  }
+  add(begun);
+  return kept;
+}

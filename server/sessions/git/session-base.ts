@@ -1,0 +1,24 @@
+import { createHash } from "node:crypto";
+import { resolve } from "node:path";
+import type { Layout } from "../../core/storage/layout.ts";
+import type { SessionRecord } from "../session-record.ts";
+
+/** What a session began from. */
+export interface SessionBase {
+  /** Absolute path of the mirror. It does not exist before the first clone, nor for a session that was imported or is older than mirrors. */
+  readonly mirror: string;
+  /** Branch or tag. */
+  readonly ref: string;
+}
+
+/** Returns null for a session that began without a repository. Pure. */
+export function baseOf(
+  layout: Layout,
+  tenantId: string,
+  { source, repository }: Pick<SessionRecord, "source" | "repository">,
+): SessionBase | null {
+  if (source !== null) return { mirror: resolve(layout.mirror(tenantId, source.repositoryId)), ref: source.ref };
+  if (repository === null) return null;
+  const hash = createHash("sha256").update(`${repository.owner}/${repository.name}`.toLowerCase()).digest("hex");
+  return { mirror: resolve(layout.mirror(tenantId, `github-${hash.slice(0, 32)}`)), ref: repository.ref };
+}

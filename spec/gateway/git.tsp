@@ -1,0 +1,234 @@
+using Protocol;
+
+namespace Diminuendo;
+
+/** ID of a registered repository, assigned by the gateway. */
+scalar RepositoryId extends Uuid;
+
+/** Full hash of a commit or tree. */
+@pattern("^[0-9a-f]{40}$")
+scalar GitObjectId extends string;
+
+/**
+ * Place of a repository.
+ * - `folder`: a folder on the gateway's machine.
+ * - `git`: any server that serves git over HTTPS.
+ * - `github`, `gitlab`: a repository at that service, with pull requests and checks.
+ * - `gitea`: the same at Gitea or Forgejo.
+ */
+union RepositoryKind {
+  string,
+  folder: "folder",
+  git: "git",
+  github: "github",
+  gitlab: "gitlab",
+  gitea: "gitea",
+}
+
+/** A registered repository that a session begins with. */
+model SourceReference {
+  repositoryId: RepositoryId;
+
+  /** Branch or tag to begin from. By default the branch that is checked out in a folder, and otherwise the default branch. */
+  ref?: GitReference;
+
+  /**
+   * If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if
+   * `ref` is not the branch that is checked out.
+   */
+  includeUncommitted?: boolean = false;
+}
+
+/** The registered repository that a session began with. */
+model SessionSource {
+  repositoryId: RepositoryId;
+  kind: RepositoryKind;
+
+  /** Name of the repository when the session began. */
+  name: string;
+
+  /** Branch or tag that the session began from. Its changes are compared with it. */
+  ref: GitReference;
+
+  /** The session's own branch. No other one can be pushed. */
+  branch: GitReference;
+
+  /** Whether the session began with the uncommitted files of the folder. */
+  includeUncommitted: boolean;
+
+  /**
+   * `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
+   * next turn tries again.
+   */
+  state: "cloning" | "ready" | "failed";
+
+  /** Progress of cloning in percent. */
+  @minValue(0)
+  @maxValue(100)
+  progress?: int32;
+
+  /** Reason why cloning has failed. If the state is `ready`: what the clone lacks, for example a submodule. */
+  message?: ErrorMessage;
+}
+
+/** Size of a difference between two trees. */
+model ChangeTotals {
+  /** Number of changed files. */
+  files: Count;
+
+  /** Number of added lines. */
+  additions: Count;
+
+  /** Number of deleted lines. */
+  deletions: Count;
+}
+
+/** A check of the newest commit of a pull request, such as a job of CI. */
+model PullRequestCheck {
+  /** Name of the check. */
+  name: string;
+
+  /** Result of the check. */
+  state: "pending" | "passed" | "failed" | "skipped";
+
+  /** Page with the details. Absent if it has none. */
+  url?: string;
+}
+
+/** The pull request of a session. GitLab calls it a merge request. */
+model SessionPullRequest {
+  /** Number within the repository. */
+  @minValue(1)
+  number: safeint;
+
+  /** Page of the pull request. */
+  url: string;
+
+  /** Title of the pull request. */
+  title: string;
+
+  /** Whether it is open, or how it has ended. */
+  state: "open" | "closed" | "merged";
+
+  /** Whether it is not ready for review yet. */
+  draft: boolean;
+
+  /** Branch with the changes. */
+  head: string;
+
+  /** Branch that the changes are for. */
+  base: string;
+
+  /** Newest commit of `head`. */
+  commit: GitObjectId;
+
+  /** Checks of that commit. */
+  checks: PullRequestCheck[];
+}
+
+/**
+ * Way in which work gets into the folder of a repository.
+ * - `branch`: the folder gets the session's branch. Its files and its HEAD stay unchanged.
+ * - `merge`: the commit is merged into the branch that is checked out.
+ * - `apply`: the difference since the session began is applied to the working files, without a commit.
+ */
+union DeliveryKind {
+  "branch",
+  "merge",
+  "apply",
+}
+
+/** A path that a checkpoint does not contain. */
+model SkippedPath {
+  path: WorkspacePath;
+
+  /** `size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule. */
+  reason: "size" | "repository";
+}
+
+/**
+ * The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent
+ * for workspaces that are git repositories.
+ */
+@event
+@durable
+@chapter("Git")
+model CheckpointCreated {
+  ...SessionEvent<"checkpoint.created">;
+
+  /** Turn before or after which it was taken. Absent between turns. */
+  turnId?: TurnId;
+
+  /** Occasion of the checkpoint. `other` is a new clone, a review, a commit or a rewind. */
+  moment: "before_turn" | "after_turn" | "other";
+
+  /** ID of the checkpoint. Equal states have equal IDs. */
+  checkpoint: GitObjectId;
+
+  /** Tree of the working files. */
+  tree: GitObjectId;
+
+  /** Commit that was checked out; null if the branch has no commit yet. */
+  head: GitObjectId | null;
+
+  /** Branch that was checked out. Absent if HEAD was detached. */
+  branch?: string;
+
+  /** Paths that it does not contain, at most `rewindPaths`. Absent if there are none. */
+  skipped?: SkippedPath[];
+}
+
+/** A checkpoint could not be taken. The turn is not affected. A rewind to this point restores the versions of files only. */
+@event
+@durable
+@chapter("Git")
+model CheckpointFailed {
+  ...SessionEvent<"checkpoint.failed">;
+
+  /** Turn before or after which it was to be taken. Absent between turns. */
+  turnId?: TurnId;
+
+  message: ErrorMessage;
+}
+
+/** A user has committed files of the workspace. */
+@event
+@durable
+@chapter("Git")
+model CommitCreated {
+  ...SessionEvent<"commit.created">;
+  commit: GitObjectId;
+
+  /** First line of the commit's message. */
+  subject: string;
+
+  /** User who made the commit. */
+  userId: UserId;
+}
+
+/** A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that. */
+@event
+@durable
+@chapter("Git")
+model CommitDelivered {
+  ...SessionEvent<"commit.delivered">;
+  commit: GitObjectId;
+
+  /** Way of the delivery; see `DeliveryKind`. */
+  how: "branch" | "merge" | "apply" | "push";
+
+  /** Branch that has the commit now. Absent for `apply`. */
+  branch?: string;
+
+  /** User who delivered the commit. */
+  userId: UserId;
+}
+
+/** The session's pull request was created, or its commit, title, state or checks have changed. */
+@event
+@durable
+@chapter("Git")
+model PullRequestUpdated {
+  ...SessionEvent<"pull_request.updated">;
+  pullRequest: SessionPullRequest;
+}

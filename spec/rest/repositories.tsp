@@ -1,0 +1,215 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+@OpenAPI.tagMetadata("Repositories", #{ description: "Git repositories that sessions work on.", `x-position`: 25 })
+namespace Diminuendo;
+
+/** Display name of a repository. */
+@minLength(1)
+@maxLength(200)
+scalar RepositoryTitle extends string;
+
+/** Command for the shell. */
+@minLength(1)
+@maxLength(4000)
+scalar SetupCommand extends string;
+
+/** Patterns of files, written like the lines of `.gitignore`. */
+@maxItems(50)
+model CopyFiles is CopyFilePattern[];
+
+/** Pattern of files, written like a line of `.gitignore`. */
+@minLength(1)
+@maxLength(500)
+scalar CopyFilePattern extends string;
+
+/** A git repository that sessions can begin with. The gateway keeps a mirror of it, from which each session gets its own clone. */
+model Repository {
+  id: RepositoryId;
+  name: RepositoryTitle;
+  kind: RepositoryKind;
+
+  /** Real path of the folder, or URL of the repository. */
+  location: string;
+
+  /** Credential of the tenant with the token for the server. */
+  credential?: CredentialName;
+
+  /** Command that runs in each new clone before its first turn, such as `npm ci`. */
+  setupCommand?: SetupCommand;
+
+  /** Ignored files of a folder that each new clone gets, such as `.env`. */
+  copyFiles?: CopyFiles;
+
+  /** `mirroring` until the mirror is complete. Sessions can be created before. If it has `failed`, the next session tries again. */
+  state: "mirroring" | "ready" | "failed";
+
+  /** Progress of mirroring in percent. */
+  @minValue(0)
+  @maxValue(100)
+  progress?: int32;
+
+  /** Reason why mirroring has failed. */
+  message?: ErrorMessage;
+
+  /** Branch that sessions begin from by default. Absent while it is unknown. */
+  defaultBranch?: string;
+
+  /** Number of files of a folder that differ from its HEAD or are untracked. Only present when a single repository is read. */
+  uncommittedFiles?: Count;
+
+  /** User who registered the repository. */
+  createdBy: UserId;
+
+  /** Time of the registration. */
+  createdAt: Instant;
+}
+
+/** A page of repositories, newest first. */
+model RepositoryPage is Page<Repository>;
+
+/** Request body for registering a repository. */
+model NewRepository {
+  /** See `RepositoryKind`. */
+  kind: "folder" | "git" | "github" | "gitlab" | "gitea";
+
+  /** Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password. */
+  @minLength(1)
+  @maxLength(4096)
+  location: string;
+
+  /** Display name. By default the last part of `location`. */
+  name?: RepositoryTitle;
+
+  /**
+   * Credential of the tenant with the token for the server, or with `USER:PASSWORD`. The caller also needs `credential:manage`. Without it,
+   * `github` uses the tenant's integration if that is for the same server.
+   */
+  credential?: CredentialName;
+
+  /** Command that runs in each new clone before its first turn, such as `npm ci`. */
+  setupCommand?: SetupCommand;
+
+  /** Ignored files of a folder that each new clone gets, such as `.env`. */
+  copyFiles?: CopyFiles;
+}
+
+/** Request body for changing a repository. Omitted fields stay unchanged, and null removes a field. */
+model RepositoryPatch {
+  /** New display name. */
+  name?: RepositoryTitle;
+
+  /** New credential. The caller also needs `credential:manage`. */
+  credential?: CredentialName | null;
+
+  /** New command for new clones. */
+  setupCommand?: SetupCommand | null;
+
+  /** New list of ignored files for new clones. */
+  copyFiles?: CopyFiles | null;
+}
+
+/** A branch of a repository. */
+model RepositoryBranch {
+  /** Name of the branch. */
+  name: string;
+
+  commit: GitObjectId;
+}
+
+/** A page of branches, sorted by name. */
+model RepositoryBranchPage is Page<RepositoryBranch>;
+
+/** A folder on the gateway's machine. */
+model Folder {
+  /** Absolute path of the folder. */
+  path: string;
+
+  /** Whether it is the top folder of a git repository. */
+  isRepository: boolean;
+}
+
+/** A page of folders, sorted by path. */
+model FolderPage is Page<Folder>;
+
+/** Data of the journal's entries about repositories. Their subject is `repositories/{id}`. */
+@journalEntries
+model RepositoryEntries {
+  /** A repository was registered. */
+  `repository.created`: {};
+
+  /** A repository was changed. */
+  `repository.changed`: {};
+
+  /** A repository was deleted. */
+  `repository.deleted`: {};
+}
+
+@route("/api/v1/repositories")
+@tag("Repositories")
+interface Repositories {
+  /** Lists the tenant's repositories, newest first. */
+  @get
+  @permission(Permission.sessionRead)
+  list(...PageRequest): RepositoryPage | Problem;
+
+  /**
+   * Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
+   * `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
+   * registered already.
+   */
+  @post
+  @permission(Permission.integrationManage)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE)
+  create(...IdempotentRequest, @body body: NewRepository): Created<Repository> | Problem;
+
+  /** Returns a repository. */
+  @get
+  @route("/{repositoryId}")
+  @permission(Permission.sessionRead)
+  @raises(ErrorCode.NOT_FOUND)
+  read(@path repositoryId: RepositoryId): Versioned<Repository> | NotModified | Problem;
+
+  /** Updates a repository. Omitted fields stay unchanged. */
+  @patch(#{ implicitOptionality: false })
+  @route("/{repositoryId}")
+  @permission(Permission.integrationManage)
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
+    ErrorCode.CONFIG_UNAVAILABLE
+  )
+  update(@path repositoryId: RepositoryId, ...VersionedRequest, @body body: RepositoryPatch): Versioned<Repository> | Problem;
+
+  /**
+   * Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
+   * or deliver.
+   */
+  @delete
+  @route("/{repositoryId}")
+  @permission(Permission.integrationManage)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
+  delete(@path repositoryId: RepositoryId, ...VersionedRequest): Deleted | Problem;
+
+  /** Lists the branches of a repository. Fails with `INVALID_STATE` until it is mirrored. */
+  @get
+  @route("/{repositoryId}/branches")
+  @permission(Permission.sessionRead)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE)
+  branches(@path repositoryId: RepositoryId, ...PageRequest): RepositoryBranchPage | Problem;
+}
+
+@route("/api/v1/folders")
+@tag("Repositories")
+interface Folders {
+  /** Lists folders on the gateway's machine, from which the tenant may register repositories. */
+  @get
+  @permission(Permission.integrationManage)
+  @raises(ErrorCode.NOT_FOUND)
+  list(
+    ...PageRequest,
+
+    /** Absolute path of the folder whose folders are listed. Without it, the tenant's roots are listed: none if it may register no folders. */
+    @query @minLength(1) @maxLength(4096) path?: string,
+  ): FolderPage | Problem;
+}

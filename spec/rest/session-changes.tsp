@@ -1,0 +1,263 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+@OpenAPI.tagMetadata("Changes", #{ description: "The changes of a session's repository, and their way back.", `x-position`: 26 })
+namespace Diminuendo;
+
+/** A file that differs between two trees. */
+model ChangedFile {
+  path: WorkspacePath;
+
+  /** Earlier path of a renamed file. */
+  oldPath?: WorkspacePath;
+
+  /** Kind of change. */
+  change: "created" | "modified" | "deleted" | "renamed";
+
+  /** Type of the file; for a deleted one, its earlier type. */
+  mode: "file" | "executable" | "link" | "submodule";
+
+  /** Earlier type. Present if it has changed. */
+  oldMode?: "file" | "executable" | "link" | "submodule";
+
+  /** Number of added lines; 0 for a binary file. */
+  additions: Count;
+
+  /** Number of deleted lines; 0 for a binary file. */
+  deletions: Count;
+
+  /** Whether git treats the file as binary. */
+  binary: boolean;
+
+  /** True if the working file differs from HEAD, so that a pull request would lack that part. Absent otherwise, and for a turn. */
+  uncommitted?: boolean;
+
+  /** True if the file is a git hook or configures hooks, and so may run on the machine of whoever checks it out. Absent otherwise. */
+  hook?: boolean;
+}
+
+/** A commit of a session. */
+model CommitSummary {
+  commit: GitObjectId;
+
+  /** First line of its message. */
+  subject: string;
+}
+
+/** A page of the files that differ between two trees, sorted by path. */
+model Changes {
+  ...Page<ChangedFile>;
+
+  /** Tree before the changes. */
+  from: GitObjectId;
+
+  /** Tree with the changes. Unless the scope is `turn`, that of the working files, which a commit names. */
+  to: GitObjectId;
+
+  /** Size of the changes of all pages. */
+  totals: ChangeTotals;
+
+  /** Checkpoint that has the tree `to`. */
+  checkpoint: GitObjectId;
+
+  /** Commit that is checked out in that checkpoint; null if there is none yet. */
+  head: GitObjectId | null;
+
+  /** Branch that is checked out in that checkpoint. Absent if HEAD is detached. */
+  branch?: string;
+
+  /** Whether its working files differ from `head`. */
+  hasUncommitted: boolean;
+
+  /** Commits up to `head` that belong to the scope, newest first, at most 100. */
+  commits: CommitSummary[];
+
+  /** Paths that the checkpoint does not contain. Absent if there are none. */
+  skipped?: SkippedPath[];
+
+  /** Reason why the changes may be outdated, for example a server that cannot be reached. */
+  warning?: ErrorMessage;
+}
+
+/** Changed lines of a file, with the lines around them. */
+model DiffHunk {
+  /** Number of its first line in the earlier file. */
+  oldStart: Count;
+
+  /** Number of its lines in the earlier file. */
+  oldLines: Count;
+
+  /** Number of its first line in the new file. */
+  newStart: Count;
+
+  /** Number of its lines in the new file. */
+  newLines: Count;
+
+  /** Lines as in a unified diff: each begins with a space, `+`, `-` or a backslash, and has no line feed. */
+  lines: string[];
+}
+
+/** The difference of one file. */
+model FileDiff {
+  /** Empty if the file is binary or too large. */
+  hunks: DiffHunk[];
+
+  /** Whether git treats the file as binary. */
+  binary: boolean;
+
+  /** True if a version exceeds `fileBytes`. Absent otherwise. */
+  tooLarge?: boolean;
+
+  /** Earlier text. Absent if the file did not exist, is binary or is too large. */
+  oldContent?: string;
+
+  /** New text. Absent if the file was deleted, is binary or is too large. */
+  newContent?: string;
+}
+
+/** Request body for committing files of the workspace. */
+model NewCommit {
+  /** Message of the commit. */
+  @minLength(1)
+  @maxLength(65536)
+  message: string;
+
+  /** Tree of the working files that was reviewed: `to` of the changes. */
+  tree: GitObjectId;
+
+  /** Changed files to commit. By default all. */
+  @minItems(1)
+  @maxItems(10000)
+  paths?: WorkspacePath[];
+}
+
+/** Result of committing. */
+model CommitReceipt {
+  commit: GitObjectId;
+
+  /** Tree of the commit. */
+  tree: GitObjectId;
+
+  /** Tree that was to be committed. Present if a hook has changed the commit: review the difference before delivering it. */
+  expectedTree?: GitObjectId;
+}
+
+/** Request body for bringing work into the folder of a repository. */
+model NewDelivery {
+  /** A commit of the session. For `apply` it can also be a checkpoint. */
+  commit: GitObjectId;
+
+  /** Way of the delivery. */
+  how?: DeliveryKind = "branch";
+
+  /** For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it. */
+  replaces?: GitObjectId;
+}
+
+/** Result of a delivery. */
+model DeliveryReceipt {
+  how: DeliveryKind;
+
+  /** Branch of the folder that has the work now. Absent for `apply`. */
+  branch?: string;
+
+  /** Newest commit of that branch. Absent for `apply`. */
+  commit?: GitObjectId;
+}
+
+/** Parameters that name two trees of a session. */
+model TreeRange {
+  /** Tree before the changes. */
+  @query from: GitObjectId;
+
+  /** Tree with the changes. */
+  @query to: GitObjectId;
+}
+
+/** All endpoints fail with `INVALID_STATE` if the workspace is no git repository. */
+@route("/api/v1/sessions/{sessionId}/changes")
+@tag("Changes")
+interface SessionChanges {
+  /** Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first. */
+  @get
+  @permission(Permission.sessionRead)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE)
+  list(
+    @path sessionId: SessionId,
+    ...PageRequest,
+
+    /**
+     * What the files are compared with.
+     * - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
+     * - `uncommitted`: HEAD.
+     * - `turn`: the start of the turn `turnId` is compared with its end.
+     */
+    @query scope?: "branch" | "uncommitted" | "turn" = "branch",
+
+    /** The turn. Required for the scope `turn`, and rejected for others. */
+    @query turnId?: TurnId,
+  ): Changes | Problem;
+
+  /** Returns the difference of one file. */
+  @get
+  @route("/diff")
+  @permission(Permission.sessionRead)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.FILE_NOT_FOUND, ErrorCode.INVALID_STATE)
+  diff(
+    @path sessionId: SessionId,
+    ...TreeRange,
+
+    /** Path of the file. */
+    @query @minLength(1) path: WorkspacePath,
+
+    /** Earlier path of a renamed file. */
+    @query @minLength(1) oldPath?: WorkspacePath,
+  ): FileDiff | Problem;
+
+  /** Downloads the difference as a patch for `git apply`, with binary files. */
+  @get
+  @route("/patch")
+  @permission(Permission.sessionRead)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE)
+  patch(@path sessionId: SessionId, ...TreeRange): Stream<"application/octet-stream"> | Problem;
+}
+
+@route("/api/v1/sessions/{sessionId}")
+@tag("Changes")
+interface SessionCommits {
+  /**
+   * Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with `CONFLICT` if
+   * the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it.
+   */
+  @post
+  @route("/commits")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED,
+    ErrorCode.TURN_IN_PROGRESS, ErrorCode.INVALID_STATE, ErrorCode.CONFLICT
+  )
+  create(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewCommit): {
+    @body body: CommitReceipt;
+  } | Problem;
+
+  /**
+   * Brings a commit into the folder of the session's repository. No hook of the folder runs. Fails with `CONFLICT`, and changes nothing, if
+   * work in the folder would be lost; the details name the files. Fails with `INVALID_STATE` if the repository is no folder.
+   */
+  @post
+  @route("/deliveries")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE,
+    ErrorCode.CONFLICT
+  )
+  deliver(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewDelivery): {
+    @body body: DeliveryReceipt;
+  } | Problem;
+}

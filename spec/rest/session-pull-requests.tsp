@@ -1,0 +1,84 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+namespace Diminuendo;
+
+/** Request body for pushing a commit. */
+model NewPush {
+  /** A commit of the session. */
+  commit: GitObjectId;
+
+  /** The commit of the branch at the server that may be replaced although `commit` does not contain it. */
+  replaces?: GitObjectId;
+}
+
+/** Result of a push. */
+model PushReceipt {
+  commit: GitObjectId;
+
+  /** Branch at the server that has the commit. */
+  branch: string;
+}
+
+/** Request body for creating or updating the pull request of a session. */
+model PullRequestProposal {
+  ...NewPush;
+  title: GithubTitle;
+
+  /** Text in Markdown. Unchanged if it is omitted. */
+  body?: GithubText;
+
+  /** Branch that the changes are for. By default the one that the session began from. Unchanged if it is omitted. */
+  base?: GitReference;
+
+  /** Whether it is not ready for review yet. Unchanged if it is omitted. */
+  draft?: boolean;
+}
+
+@route("/api/v1/sessions/{sessionId}")
+@tag("Changes")
+interface SessionPullRequests {
+  /**
+   * Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
+   * contain. The detail for `/replaces` then names the commit by which the caller can confirm that they are replaced.
+   */
+  @post
+  @route("/push")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
+    ErrorCode.INVALID_STATE, ErrorCode.CONFLICT, ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED,
+    ErrorCode.INTEGRATION_UNAVAILABLE
+  )
+  push(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewPush): {
+    @body body: PushReceipt;
+  } | Problem;
+
+  /** Returns the session's pull request with its current checks. Fails with `NOT_FOUND` if it has none. */
+  @get
+  @route("/pull-request")
+  @permission(Permission.sessionRead)
+  @sessionScoped
+  @raises(
+    ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED,
+    ErrorCode.INTEGRATION_UNAVAILABLE
+  )
+  read(@path sessionId: SessionId): SessionPullRequest | Problem;
+
+  /**
+   * Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
+   * `INVALID_STATE` if the repository has no pull requests.
+   */
+  @put
+  @route("/pull-request")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
+    ErrorCode.INVALID_STATE, ErrorCode.CONFLICT, ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED,
+    ErrorCode.INTEGRATION_UNAVAILABLE
+  )
+  propose(@path sessionId: SessionId, @body body: PullRequestProposal): SessionPullRequest | Problem;
+}

@@ -1,0 +1,51 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+namespace Diminuendo;
+
+/** Files that a rewind affects in one way. */
+model AffectedFiles {
+  /** Number of the files. */
+  count: Count;
+
+  /** Their paths in alphabetical order, at most 1,000. */
+  paths: WorkspacePath[];
+}
+
+/** What a rewind would do to the workspace as it is now. */
+model RewindPreview {
+  /** Files that it would delete. */
+  deleted: AffectedFiles;
+
+  /** Files that would get their earlier content or mode, or be created again. */
+  restored: AffectedFiles;
+
+  /** Files that would stay as they are, because their earlier state is unknown or not stored. */
+  left: AffectedFiles;
+
+  /** Commits that would no longer be checked out, newest first, at most 100. */
+  commits: CommitSummary[];
+
+  /** Those of `commits` that were pushed or delivered. They stay where they went. */
+  deliveredCommits: GitObjectId[];
+
+  /** Branch that would be checked out. Present if it is another one than now. */
+  branch?: string;
+}
+
+@route("/api/v1/sessions/{sessionId}/rewind")
+@tag("Sessions")
+interface SessionRewinds {
+  /** Returns what a rewind would delete and restore. Changes no file. Fails like the rewind itself. */
+  @get
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.TURN_IN_PROGRESS, ErrorCode.NOT_FOUND)
+  preview(
+    @path sessionId: SessionId,
+
+    /** First turn to rewind. */
+    @query turnId: TurnId,
+  ): RewindPreview | Problem;
+}
