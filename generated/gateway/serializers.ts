@@ -573,6 +573,7 @@ export function serializeSessionPage(value: SessionPage): string {
 export function serializeSession(value: Session): string {
   let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"agentType\":" + JSON.stringify(value.agentType) + ",\"status\":\"" + value.status + "\",\"projectId\":" + (value.projectId === null ? "null" : `"${value.projectId}"`) + ",\"metadata\":" + (JSON.stringify(value.metadata) ?? "null") + ",\"archived\":" + value.archived + ",\"createdAt\":\"" + value.createdAt + "\",\"updatedAt\":\"" + value.updatedAt + "\",\"lastSeq\":" + jsonNumber(value.lastSeq) + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"usage\":" + serializeSessionUsage(value.usage);
   if (value.cwd !== undefined) json += ",\"cwd\":" + JSON.stringify(value.cwd);
+  if (value.inPlace !== undefined) json += ",\"inPlace\":" + value.inPlace;
   if (value.repository !== undefined) json += ",\"repository\":" + serializeSessionRepository(value.repository);
   if (value.source !== undefined) json += ",\"source\":" + serializeSessionSource(value.source);
   if (value.changes !== undefined) json += ",\"changes\":" + serializeChangeTotals(value.changes);

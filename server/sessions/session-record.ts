@@ -25,6 +25,8 @@ export interface SessionRecord {
   archived: boolean;
   /** Folder on the client's machine that the session was opened for; null if there is none. */
   readonly cwd: string | null;
+  /** Real path of `cwd`, if that folder is the session's workspace; null if the session has its own. See `workspaceOf`. */
+  readonly inPlaceFolder: string | null;
   /** The repository that the session has from the tenant's GitHub integration; null if it has none. */
   repository: SessionRepository | null;
   /** The registered repository that the session began with; null if there is none. */
@@ -50,7 +52,7 @@ export interface SessionRecord {
 
 /** Properties given when a session is created. */
 export type NewSession = Pick<SessionRecord, "agentType" | "name" | "projectId" | "metadata" | "cwd" | "createdBy"> &
-  Partial<Pick<SessionRecord, "repository" | "source" | "credentialScope">>;
+  Partial<Pick<SessionRecord, "repository" | "source" | "credentialScope" | "inPlaceFolder">>;
 
 /** Properties of a session that follow from the state of its repository. */
 export type GitFields = Partial<Pick<SessionRecord, "repository" | "source" | "changes" | "pullRequest">>;
@@ -59,6 +61,7 @@ export type GitFields = Partial<Pick<SessionRecord, "repository" | "source" | "c
 export function newRecord(id: string, session: NewSession, now: number): SessionRecord {
   return {
     id,
+    inPlaceFolder: null,
     repository: null,
     source: null,
     changes: null,
@@ -95,6 +98,7 @@ export function toSession(record: SessionRecord): Session {
     createdBy: record.createdBy,
     usage: { inputTokens: record.inputTokens, outputTokens: record.outputTokens, cost: record.cost },
     ...(record.cwd === null ? {} : { cwd: record.cwd }),
+    ...(record.inPlaceFolder === null ? {} : { inPlace: true }),
     ...(record.repository === null ? {} : { repository: record.repository }),
     ...(record.source === null ? {} : { source: record.source }),
     ...(record.changes === null ? {} : { changes: record.changes }),

@@ -30,6 +30,7 @@ const RECORD: Columns<SessionRecord> = {
   id: "id",
   agentType: "agent_type",
   cwd: "cwd",
+  inPlaceFolder: "in_place_folder",
   repository: json("repository"),
   source: json("source"),
   changes: json("changes"),

@@ -172,7 +172,7 @@ export class Layout {
     return join(this.sessionData(sessionId), "session.db");
   }
 
-  /** Working folder of the agent. */
+  /** The session's own workspace. A session that works in place has another working folder: see `workspaceOf`. */
   workspace(sessionId: string): string {
     return join(this.session(sessionId), "workspace");
   }

@@ -14,6 +14,7 @@ export const REPOSITORY_TABLES = `
   ) STRICT;
   CREATE INDEX repositories_newest ON repositories (created_at, id);
 
+  ALTER TABLE sessions ADD COLUMN in_place_folder TEXT;
   -- As JSON.
   ALTER TABLE sessions ADD COLUMN source TEXT;
   ALTER TABLE sessions ADD COLUMN changes TEXT;

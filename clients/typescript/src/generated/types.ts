@@ -5198,6 +5198,11 @@ export interface Session {
    * opened for none.
    */
   cwd?: string;
+  /**
+   * True if the workspace is the folder `cwd` itself, which is the project of an editor on the gateway's machine; absent otherwise.
+   * Deleting the session leaves that folder as it is. A fork or an import has its own workspace.
+   */
+  inPlace?: boolean;
   /** Repository at GitHub that is in the workspace. Absent if the session began without one, or with `source`. */
   repository?: SessionRepository;
   /** Registered repository that is in the workspace. Absent if the session began without one. */

@@ -423,6 +423,10 @@ class Session(TypedDict):
     """Absolute path of the folder on the client's machine for which the session was opened over `/acp`. Absent if it was
     opened for none.
     """
+    inPlace: NotRequired[bool]
+    """True if the workspace is the folder `cwd` itself, which is the project of an editor on the gateway's machine; absent otherwise.
+    Deleting the session leaves that folder as it is. A fork or an import has its own workspace.
+    """
     repository: NotRequired[SessionRepository]
     """Repository at GitHub that is in the workspace. Absent if the session began without one, or with `source`."""
     source: NotRequired[SessionSource]
