@@ -288,7 +288,7 @@ return errors === 0;
 }
 
 export const AcpNewSessionMeta = validate13;
-const schema19 = {"description":"Additional parameters of `session/new`, sent as its `_meta`.","type":"object","properties":{"agentType":{"description":"Agent type to run. By default the one marked as `default` in the agent catalogue, otherwise `coding-agent`.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Name of the session. If omitted, the session is renamed after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to.","$ref":"spec://protocol/#/$defs/ProjectId"},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":[],"$id":"spec://export/AcpNewSessionMeta"};
+const schema19 = {"description":"Additional parameters of `session/new`, sent as its `_meta`.","type":"object","properties":{"agentType":{"description":"Agent type to run. By default the one marked as `default` in the agent catalogue, otherwise `coding-agent`.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Name of the session. If omitted, the session is renamed after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to.","$ref":"spec://protocol/#/$defs/ProjectId"},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"folderId":{"description":"Identity of the folder `cwd`, as `MACHINE:DEVICE:INODE`: the boot ID on Linux and the host name elsewhere, and the decimal `st_dev`\nand `st_ino`. An agent program works in that folder, in place, only if the gateway finds the same identity and permits the folder.","type":"string","maxLength":400}},"required":[],"$id":"spec://export/AcpNewSessionMeta"};
 const schema20 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
 const schema21 = {"description":"Display name of a session.","type":"string","minLength":1,"maxLength":200};
 const schema22 = {"description":"Project ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
@@ -405,6 +405,28 @@ var valid0 = _errs10 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.folderId !== undefined){
+let data4 = data.folderId;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data4 === "string"){
+if(data4.length > 400 && func2(data4) > 400){
+validate13.errors = [{instancePath:instancePath+"/folderId",schemaPath:"#/properties/folderId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 400 characters"}];
+return false;
+}
+}
+else {
+validate13.errors = [{instancePath:instancePath+"/folderId",schemaPath:"#/properties/folderId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -1325,10 +1347,10 @@ return errors === 0;
 }
 
 export const AcpUpdateMeta = validate25;
-const schema53 = {"description":"Context of a `session/update` that was caused by an event of the log, sent as its `_meta`.","type":"object","properties":{"seq":{"description":"Sequence number of the event. Pass it as `afterSeq` to a later `session/resume`. If an event causes several updates, only\nthe last one contains it.","$ref":"spec://protocol/#/$defs/Seq"},"turnId":{"description":"Turn that the event belongs to.","$ref":"spec://protocol/#/$defs/TurnId"},"userId":{"description":"User who wrote the message. Only in a `user_message_chunk`.","$ref":"spec://protocol/#/$defs/UserId"},"clientTurnId":{"description":"The `clientTurnId` of the turn. Only in the `user_message_chunk` that starts the turn. A client that reconnects can\nrecognise its own prompt by it.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"notice":{"description":"Event that the gateway reports with this update. Only in an `agent_thought_chunk` that the gateway wrote, not the agent.\n`session/load` does not replay such updates.","$ref":"spec://protocol/#/$defs/AcpNotice"},"parentToolCallId":{"description":"Tool call that started the sub-agent from which the update comes. Only in the `tool_call` of a sub-agent, and in an\n`agent_thought_chunk` with its text or reasoning.","type":"string"}},"required":[],"$id":"spec://export/AcpUpdateMeta"};
+const schema53 = {"description":"Context of a `session/update` that was caused by an event of the log, sent as its `_meta`.","type":"object","properties":{"seq":{"description":"Sequence number of the event. Pass it as `afterSeq` to a later `session/resume`. If an event causes several updates, only\nthe last one contains it.","$ref":"spec://protocol/#/$defs/Seq"},"turnId":{"description":"Turn that the event belongs to.","$ref":"spec://protocol/#/$defs/TurnId"},"userId":{"description":"User who wrote the message. Only in a `user_message_chunk`.","$ref":"spec://protocol/#/$defs/UserId"},"clientTurnId":{"description":"The `clientTurnId` of the turn. Only in the `user_message_chunk` that starts the turn. A client that reconnects can\nrecognise its own prompt by it.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"notice":{"description":"Event that the gateway reports with this update. Only in an `agent_thought_chunk` that the gateway wrote, not the agent.\n`project.unavailable` is not an event, and is in an `agent_message_chunk`: the agent cannot see the editor's project.\n`session/load` does not replay such updates.","$ref":"spec://protocol/#/$defs/AcpNotice"},"parentToolCallId":{"description":"Tool call that started the sub-agent from which the update comes. Only in the `tool_call` of a sub-agent, and in an\n`agent_thought_chunk` with its text or reasoning.","type":"string"}},"required":[],"$id":"spec://export/AcpUpdateMeta"};
 const schema54 = {"description":"Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.","type":"integer","minimum":1};
 const schema56 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
-const schema58 = {"description":"Events that the gateway reports to editors as text, because the Agent Client Protocol has no update for them. They are\ndescribed with the events of `/ws`.","anyOf":[{"type":"string"},{"type":"string","const":"agent.starting"},{"type":"string","const":"agent.retrying"},{"type":"string","const":"agent.notice"},{"type":"string","const":"context.restored"},{"type":"string","const":"files_skipped"},{"type":"string","const":"mcp_server.failed"},{"type":"string","const":"sandbox.limit_exceeded"}]};
+const schema58 = {"description":"Events that the gateway reports to editors as text, because the Agent Client Protocol has no update for them. They are\ndescribed with the events of `/ws`.","anyOf":[{"type":"string"},{"type":"string","const":"agent.starting"},{"type":"string","const":"agent.retrying"},{"type":"string","const":"agent.notice"},{"type":"string","const":"context.restored"},{"type":"string","const":"files_skipped"},{"type":"string","const":"mcp_server.failed"},{"type":"string","const":"sandbox.limit_exceeded"},{"type":"string","const":"project.unavailable"}]};
 
 function validate25(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AcpUpdateMeta" */;
@@ -1625,6 +1647,31 @@ errors++;
 }
 var _valid0 = _errs30 === errors;
 valid6 = valid6 || _valid0;
+if(!valid6){
+const _errs32 = errors;
+if(typeof data4 !== "string"){
+const err15 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/8/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err15];
+}
+else {
+vErrors.push(err15);
+}
+errors++;
+}
+if("project.unavailable" !== data4){
+const err16 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf/8/const",keyword:"const",params:{allowedValue: "project.unavailable"},message:"must be equal to constant"};
+if(vErrors === null){
+vErrors = [err16];
+}
+else {
+vErrors.push(err16);
+}
+errors++;
+}
+var _valid0 = _errs32 === errors;
+valid6 = valid6 || _valid0;
+}
 }
 }
 }
@@ -1633,12 +1680,12 @@ valid6 = valid6 || _valid0;
 }
 }
 if(!valid6){
-const err15 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err17 = {instancePath:instancePath+"/notice",schemaPath:"spec://protocol/#/$defs/AcpNotice/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
-vErrors = [err15];
+vErrors = [err17];
 }
 else {
-vErrors.push(err15);
+vErrors.push(err17);
 }
 errors++;
 validate25.errors = vErrors;
@@ -1662,12 +1709,12 @@ var valid0 = true;
 }
 if(valid0){
 if(data.parentToolCallId !== undefined){
-const _errs32 = errors;
+const _errs34 = errors;
 if(typeof data.parentToolCallId !== "string"){
 validate25.errors = [{instancePath:instancePath+"/parentToolCallId",schemaPath:"#/properties/parentToolCallId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid0 = _errs32 === errors;
+var valid0 = _errs34 === errors;
 }
 else {
 var valid0 = true;

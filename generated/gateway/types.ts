@@ -132,13 +132,18 @@ export interface AcpNewSessionMeta {
   projectId?: ProjectId;
   /** Custom data of the client. The gateway only stores it. */
   metadata?: Record<string, unknown>;
+  /**
+   * Identity of the folder `cwd`, as `MACHINE:DEVICE:INODE`: the boot ID on Linux and the host name elsewhere, and the decimal `st_dev`
+   * and `st_ino`. An agent program works in that folder, in place, only if the gateway finds the same identity and permits the folder.
+   */
+  folderId?: string;
 }
 
 /**
  * Events that the gateway reports to editors as text, because the Agent Client Protocol has no update for them. They are
  * described with the events of `/ws`.
  */
-export type AcpNotice = string | "agent.starting" | "agent.retrying" | "agent.notice" | "context.restored" | "files_skipped" | "mcp_server.failed" | "sandbox.limit_exceeded";
+export type AcpNotice = string | "agent.starting" | "agent.retrying" | "agent.notice" | "context.restored" | "files_skipped" | "mcp_server.failed" | "sandbox.limit_exceeded" | "project.unavailable";
 
 /** Additional parameters of `session/prompt`, sent as its `_meta`. */
 export interface AcpPromptMeta {
@@ -216,6 +221,7 @@ export interface AcpUpdateMeta {
   clientTurnId?: ClientTurnId;
   /**
    * Event that the gateway reports with this update. Only in an `agent_thought_chunk` that the gateway wrote, not the agent.
+   * `project.unavailable` is not an event, and is in an `agent_message_chunk`: the agent cannot see the editor's project.
    * `session/load` does not replay such updates.
    */
   notice?: AcpNotice;

@@ -21,6 +21,7 @@ import { tenantsModule } from "../features/tenants/tenants-module.ts";
 import { uploadsModule } from "../files/uploads/uploads-module.ts";
 import { DEVELOPER } from "../identity/people/auth/authenticator.ts";
 import { peopleModule } from "../identity/people/people-module.ts";
+import { EditorProjects } from "../sessions/editor-projects.ts";
 import type { SessionCall } from "../sessions/session-call.ts";
 import { createSessionParts } from "../sessions/session-parts.ts";
 import { sessionsModule } from "../sessions/sessions-module.ts";
@@ -29,6 +30,7 @@ import type { OperatorRequest } from "./commands/operator/operator-command.ts";
 import type { Core } from "./core.ts";
 import * as features from "./features.ts";
 import { healthModule } from "./health-module.ts";
+import { hiddenPaths } from "./hidden-paths.ts";
 import { openSandboxPolicy } from "./sandbox-setup.ts";
 
 /** The modules of a gateway, with the services that the process and the transports use. */
@@ -57,6 +59,13 @@ export async function createModules(core: Core, port: number, connections: () =>
   const sandboxPolicy = await openSandboxPolicy(core);
   const parts = createSessionParts(contextOf("sessions"), { catalogue, podium, sandboxPolicy }, cluster);
   parts.provisions.add(async () => ({ gatewayPort: port }));
+  const editorProjects = new EditorProjects({
+    layout: storage.layout,
+    catalogue,
+    isPermitted: async () => core.config.devMode,
+    hiddenPaths: () => hiddenPaths(core.config),
+  });
+  parts.provisions.add(editorProjects.provide);
   const jobs = use("jobs", jobsModule, (tenantId) => parts.broadcaster.members(tenantId).size > 0);
   const people = use("people", peopleModule, parts, verifier, identity);
   const settings = use("settings", settingsModule, parts, new ConfigurationRecorder({ storage, log }), shared?.configStore ?? null);
@@ -121,7 +130,7 @@ export async function createModules(core: Core, port: number, connections: () =>
       (await import("./commands/operator/cluster-host.ts")).answerOperator(cluster, core.platform, request),
     );
   }
-  return { ...services, all: modules, operations, messages, contextOf };
+  return { ...services, editorProjects, all: modules, operations, messages, contextOf };
 }
 
 /** The intersection of the handlers that a union of modules has under a key. */

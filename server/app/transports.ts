@@ -68,6 +68,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
       sessions,
       directory,
       catalogue: core.catalogue,
+      projects: modules.editorProjects,
       mcpNetworks: config.webhookNetworks,
       broadcaster,
       events: storage.sessionEvents,

@@ -24,6 +24,7 @@ import type { SessionLog } from "./log/session-log.ts";
 import type { SessionRecord } from "./session-record.ts";
 import { SessionRuntime, type SessionRuntimeOptions } from "./session-runtime.ts";
 import { setSessionFields } from "./session-store.ts";
+import { workspaceOf } from "./workspace-of.ts";
 
 export interface SessionBuilderOptions {
   storage: Storage;
@@ -70,7 +71,7 @@ export class SessionBuilder {
     const { storage, catalogue, hosts, creditsFor, now, onTurn, onActivity, onQueued } = this.#options;
     const entry = catalogue.outliving(record.agentType);
     const logger = this.#options.logger.child({ tenantId, sessionId: record.id });
-    const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns });
+    const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns, inPlaceFolder: record.inPlaceFolder });
     const runtime: SessionRuntime = new SessionRuntime({
       record,
       log,
@@ -150,8 +151,8 @@ export class SessionBuilder {
     const { provisions, storage } = this.#options;
     const { id: sessionId } = session;
     const { layout } = storage;
-    const workspace = layout.workspace(sessionId);
-    await mkdir(workspace, { recursive: true });
+    const workspace = workspaceOf(layout, session);
+    await mkdir(layout.workspace(sessionId), { recursive: true });
     const filesPlaced = (folder: string) => files.captureBaseline(folder, signal);
     const provided = await provisions.collect({ tenantId, session, workspace, filesPlaced, signal });
     // Without a baseline, the first turn reports the files as created.

@@ -98,13 +98,13 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
   }
 
   /**
-   * @param cwd folder on the client's machine that the session is opened for
+   * @param editor the folder on the client's machine that the session is opened for
    * @param also returns further statements of the same transaction
    */
   async createSession(
     { name, projectId, metadata, settings, ...given }: CreateSessionReceived,
     call: SessionCall,
-    cwd?: string,
+    editor?: Pick<SessionRecord, "cwd" | "inPlaceFolder">,
     also: AlsoStore = () => [],
   ) {
     checkSettingFields(settings);
@@ -117,7 +117,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const reference = given.repository === undefined ? defaults.repository : given.repository;
     const repository = reference == null ? null : await repositories.find(tenantId, reference);
     const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given.mcpServers);
-    const about = { name, projectId: projectId ?? null, metadata: metadata ?? {}, cwd: cwd ?? null };
+    const about = { name, projectId: projectId ?? null, metadata: metadata ?? {}, cwd: null, ...editor };
     const session = { agentType, repository, ...about, createdBy: userId, credentialScope: await this.#options.scopeOf(call, agentType) };
     const withServers: AlsoStore = (record) => [...storeServers(record.id), ...also(record)];
     const runtime = await this.#create(call, session, initialSettingsEvents({ agentType, settings, userId }, defaults), withServers);

@@ -19,6 +19,13 @@ model AcpNewSessionMeta {
   /** Custom data of the client. The gateway only stores it. */
   @maxJsonBytes(16384)
   metadata?: Record<unknown>;
+
+  /**
+   * Identity of the folder `cwd`, as `MACHINE:DEVICE:INODE`: the boot ID on Linux and the host name elsewhere, and the decimal `st_dev`
+   * and `st_ino`. An agent program works in that folder, in place, only if the gateway finds the same identity and permits the folder.
+   */
+  @maxLength(400)
+  folderId?: string;
 }
 
 /**
@@ -82,6 +89,7 @@ model AcpUpdateMeta {
 
   /**
    * Event that the gateway reports with this update. Only in an `agent_thought_chunk` that the gateway wrote, not the agent.
+   * `project.unavailable` is not an event, and is in an `agent_message_chunk`: the agent cannot see the editor's project.
    * `session/load` does not replay such updates.
    */
   notice?: AcpNotice;
@@ -106,6 +114,7 @@ union AcpNotice {
   filesSkipped: "files_skipped",
   mcpServerFailed: "mcp_server.failed",
   sandboxLimitExceeded: "sandbox.limit_exceeded",
+  projectUnavailable: "project.unavailable",
 }
 
 /**

@@ -13,6 +13,8 @@ import { Uplink, type UplinkOwner, type UplinkPorts } from "./uplink.ts";
 
 /** Side effects of a bridge. */
 export interface BridgePorts extends UplinkPorts {
+  /** See `CallAdditions.folderIdOf`. */
+  readonly folderIdOf?: CallAdditions["folderIdOf"];
   /** Sends a message to the editor. */
   toEditor(json: string): void;
   /** Sends a message to the gateway. Called only while connected. */
@@ -63,7 +65,7 @@ export class Bridge implements UplinkOwner {
   constructor(ports: BridgePorts, { gateway, agentType, newTurnId }: BridgeOptions) {
     this.#ports = ports;
     this.#gateway = gateway;
-    this.#additions = { agentType, newTurnId, token: () => ports.readToken() };
+    this.#additions = { agentType, newTurnId, folderIdOf: ports.folderIdOf, token: () => ports.readToken() };
     this.#uplink = new Uplink(ports, this);
     this.#requests = new EditorRequests(ports);
     this.#calls = new EditorCalls(

@@ -8,16 +8,22 @@ export interface CallAdditions {
   readonly token: () => string | null;
   /** Returns a new unique ID for a turn. */
   readonly newTurnId: () => string;
+  /** Returns the identity of a folder of this machine; null if there is no such folder. */
+  readonly folderIdOf?: ((path: string) => string | null) | undefined;
 }
 
 /**
  * Adds parameters to a call that the editor does not know. Keeps existing ones unless they are null. Pure, except for the given
  * functions.
  */
-export function addFields(method: string, params: unknown, { agentType, token, newTurnId }: CallAdditions): unknown {
+export function addFields(method: string, params: unknown, { agentType, token, newTurnId, folderIdOf }: CallAdditions): unknown {
   switch (method) {
-    case "session/new":
-      return agentType === null ? params : withMeta(params, { agentType });
+    case "session/new": {
+      const { cwd } = fieldsOf(params);
+      const folderId = typeof cwd === "string" ? folderIdOf?.(cwd) : null;
+      const withAgent = agentType === null ? params : withMeta(params, { agentType });
+      return folderId ? withMeta(withAgent, { folderId }) : withAgent;
+    }
     case "session/prompt":
       // The gateway recognizes a repeated prompt by it.
       return withMeta(params, { clientTurnId: newTurnId() });

@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAddress } from "./address.ts";
 import { Bridge, type BridgePorts } from "./bridge.ts";
+import { folderIdOf } from "./folder-id.ts";
 import { GatewayLink } from "./gateway-link.ts";
 import { LineReader } from "./line-reader.ts";
 import type { BridgeSettings } from "./options.ts";
@@ -59,6 +60,7 @@ export class StdioBridge {
       toGateway: (json) => this.#link.send(json),
       connect: (token) => this.#link.connect(token),
       disconnect: () => void this.#link.disconnect(),
+      folderIdOf,
       readToken: () => this.#readToken(),
       schedule: (delayMs, run) => {
         const timer = setTimeout(run, delayMs);

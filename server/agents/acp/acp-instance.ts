@@ -356,7 +356,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
     rejectClearCommand(input.text, this.known);
     // A fork must see the new revision before the agent has the prompt.
     if (this.#session?.canFork) await this.#writer?.written;
-    const blocks = await promptContent(input, this.#session?.promptCapabilities ?? {}, this.root, turn.output);
+    const { supportFolder } = this.#context.provisions;
+    const blocks = await promptContent(input, this.#session?.promptCapabilities ?? {}, this.root, turn.output, supportFolder);
     if (turn.isCancelled || this.#restorer === null) return blocks;
     const mayDiscard = this.known?.discardsCommandContext === true && slashCommandOf(input.text) !== undefined;
     const completed = await this.#restorer.complete(blocks, (event) => turn.output.emit(event), mayDiscard);

@@ -19,6 +19,7 @@ const MAX_TEXT_BYTES = 256 * 1024;
  * The prompt also contains images, audio and short texts if the agent accepts them.
  *
  * @param root absolute path of the workspace
+ * @param supportFolder receives the attachments in place of the workspace
  * @throws AgentError FILE_NOT_FOUND if the content of an attachment is missing
  */
 export async function promptContent(
@@ -26,6 +27,7 @@ export async function promptContent(
   capabilities: PromptCapabilities,
   root: string,
   output: TurnOutput,
+  supportFolder?: string,
 ): Promise<ContentBlock[]> {
   const blocks: ContentBlock[] = [{ type: "text", text }];
   let room = MAX_MEDIA_UNITS;
@@ -34,8 +36,9 @@ export async function promptContent(
     if ("path" in attachment && !(await isFile(attachment.path))) {
       throw new AgentError({ code: "FILE_NOT_FOUND", message: `The attachment "${name}" no longer exists.` });
     }
-    const { path, size } = await storeAttachment(attachment, root, output);
-    const uri = pathToFileURL(posix.join(root, path)).href;
+    const { path, size } = await storeAttachment(attachment, supportFolder ?? root, supportFolder === undefined ? output : null);
+    const location = posix.join(supportFolder ?? root, path);
+    const uri = pathToFileURL(location).href;
     const type = mediaType(mimeType, capabilities);
     const units = "data" in attachment ? 0 : Math.ceil(size / 3) * 4;
     if (type !== null && units <= room) {
@@ -44,7 +47,11 @@ export async function promptContent(
       blocks.push(type === "image" ? { type, mimeType, data, uri } : { type, mimeType, data });
     } else if (capabilities.embeddedContext === true) {
       const content = size > MAX_TEXT_BYTES || mimeType === "application/pdf" ? null : textOf(await dataOf(attachment));
-      blocks.push(content === null ? fileNote(path) : { type: "resource", resource: { uri, mimeType, text: content } });
+      blocks.push(
+        content === null
+          ? fileNote(supportFolder === undefined ? path : location)
+          : { type: "resource", resource: { uri, mimeType, text: content } },
+      );
     } else {
       blocks.push({ type: "resource_link", name, mimeType, size, uri });
     }
@@ -57,7 +64,8 @@ export async function promptContent(
  * do not decode the URI of a link either, or join blocks of text without a separator.
  */
 function fileNote(path: string): ContentBlock {
-  return { type: "text", text: `\n\nAttached file, in the working directory: ${path}\n`, annotations: { audience: ["assistant"] } };
+  const place = posix.isAbsolute(path) ? "" : ", in the working directory";
+  return { type: "text", text: `\n\nAttached file${place}: ${path}\n`, annotations: { audience: ["assistant"] } };
 }
 
 async function isFile(path: string): Promise<boolean> {

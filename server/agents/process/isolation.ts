@@ -39,6 +39,8 @@ export interface Isolation {
   /** Whether `SANDBOX` is `required`. Sessions then share no folder that an entry names in place of a home. */
   readonly isRequired?: boolean;
   readonly limits: SandboxLimits;
+  /** Set if the workspace is a user's project. `supportFolder` has the session's attachments and skills. */
+  readonly inPlace?: { readonly supportFolder: string };
 }
 
 /** A file of a private home that is copied from elsewhere. */

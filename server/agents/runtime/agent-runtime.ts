@@ -149,6 +149,8 @@ export interface AgentProvisions {
   readonly isPersonal?: boolean | undefined;
   /** File outside of the sandbox in which the key proxy keeps the placeholders of the session. */
   readonly placeholderFile?: string | undefined;
+  /** Absolute path of the folder for attachments and skills, if the workspace is a user's project. */
+  readonly supportFolder?: string | undefined;
 }
 
 export const NO_PROVISIONS: AgentProvisions = { environment: {}, apiKey: null, secrets: [], instructions: "" };

@@ -19,7 +19,7 @@ const EXTENSION = /(\.tar)?\.[^. ]{1,20}$/u;
 export async function storeAttachment(
   attachment: InlineAttachment | LocalAttachment,
   root: string,
-  output: Pick<TurnOutput, "wroteFile">,
+  output: Pick<TurnOutput, "wroteFile"> | null,
 ): Promise<{ path: string; size: number }> {
   const path = await freePath(root, fileName(attachment.name));
   let size: number;
@@ -31,7 +31,7 @@ export async function storeAttachment(
     size = attachment.size;
     await copyToWorkspace(root, path, attachment.path);
   }
-  await output.wroteFile(path);
+  await output?.wroteFile(path);
   return { path, size };
 }
 

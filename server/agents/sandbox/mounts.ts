@@ -8,6 +8,7 @@ import { entryPaths } from "./mounts/entry-paths.ts";
 import { Installations } from "./mounts/installations.ts";
 import type { MountStep } from "./mounts/mount-plan.ts";
 import { planWithoutHiddenFiles } from "./mounts/omit-files.ts";
+import { projectMounts } from "./mounts/project-mounts.ts";
 import { type ResolvedPath, resolvePath } from "./mounts/resolve-path.ts";
 import { ownSettings, SYSTEM_FOLDERS, systemSettings } from "./mounts/system-files.ts";
 
@@ -21,7 +22,7 @@ const STATE_FOLDERS = [".config", ".local/share", ...KNOWN_HOMES.flatMap(({ sign
 export const KERNEL_PATH = /^\/((proc|sys|dev(?!\/shm\/))(\/|$)|$)/;
 
 export interface MountOptions {
-  readonly isolation: Pick<Isolation, "read" | "hidden" | "sharesNetwork">;
+  readonly isolation: Pick<Isolation, "read" | "hidden" | "sharesNetwork" | "inPlace">;
   readonly entry: AgentConfig | undefined;
   readonly workspace: string;
   readonly home: PrivateHome | undefined;
@@ -60,7 +61,8 @@ export async function mountsOf({ isolation, entry, workspace, home, env, program
     ...readable.filter(isAllowed).flatMap((path) => bind(path, false)),
     ...[...hidden, ...own].map(({ real, stats }): MountStep => ({ kind: "hide", target: real, isFolder: stats.isDirectory() })),
   ]);
-  return [...steps, ...(home?.mounts ?? []).map((mount): MountStep => ({ kind: "bind", ...mount }))];
+  const last = [...projectMounts(isolation, workspace), ...(home?.mounts ?? [])];
+  return [...steps, ...last.map((mount): MountStep => ({ kind: "bind", ...mount }))];
 }
 
 function resolveAll(paths: readonly string[]): ResolvedPath[] {

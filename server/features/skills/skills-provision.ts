@@ -19,7 +19,7 @@ export interface SkillsProvisionOptions {
  * If it fails, the agent starts with the skills that it had before.
  */
 export function skillsProvision({ skills, layout, folderOf, log }: SkillsProvisionOptions): ProvisionSource {
-  return async ({ tenantId, session }) => {
+  return async ({ tenantId, session }, { supportFolder }) => {
     const { id: sessionId, agentType, projectId } = session;
     const { path, isRead } = folderOf(agentType);
     const sessionLog = log.child({ tenantId, sessionId });
@@ -31,6 +31,10 @@ export function skillsProvision({ skills, layout, folderOf, log }: SkillsProvisi
     } catch (error) {
       sessionLog.warn({ error }, "failed to update the skills of a session");
       known = await readPlacedSkills(layout, sessionId);
+    }
+    // In a user's project nothing is placed, so the agent cannot find the skills by itself.
+    if (supportFolder !== undefined) {
+      return { instructions: instructionsFor(known.map((skill) => ({ ...skill, folder: `${supportFolder}/${skill.folder}` }))) };
     }
     return isRead ? {} : { instructions: instructionsFor(known) };
   };

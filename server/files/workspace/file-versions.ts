@@ -35,6 +35,8 @@ export interface FileVersionsOptions {
   isNew: boolean;
   /** Whether the session has run a turn. */
   hasRunTurns: boolean;
+  /** The user's project, if that is the workspace. */
+  inPlaceFolder?: string | null;
 }
 
 type ListedFile = readonly [path: string, file: PresentFile];
@@ -49,6 +51,8 @@ interface FileRow {
 
 /** Number of files that are processed concurrently. */
 const CONCURRENCY = 16;
+/** Time for storing the first versions of a user's project, in ms. Other files get theirs when a turn changes them. */
+const PROJECT_BASELINE_MS = 1000;
 
 /**
  * Stores the version of each workspace file at the end of a turn, by the hash of its content. The content for every `file_changed`
@@ -58,6 +62,7 @@ export class FileVersions {
   readonly #storage: Storage;
   readonly #sessionId: string;
   readonly #workspace: string;
+  readonly #isInPlace: boolean;
   readonly #blobs: VersionBlobs;
   readonly #pack: BaselinePack;
   #known: Map<string, KnownFile> | undefined;
@@ -68,10 +73,11 @@ export class FileVersions {
   #hasRunTurns: boolean;
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(storage: Storage, sessionId: string, { isNew, hasRunTurns }: FileVersionsOptions) {
+  constructor(storage: Storage, sessionId: string, { isNew, hasRunTurns, inPlaceFolder = null }: FileVersionsOptions) {
     this.#storage = storage;
     this.#sessionId = sessionId;
-    this.#workspace = storage.layout.workspace(sessionId);
+    this.#workspace = inPlaceFolder ?? storage.layout.workspace(sessionId);
+    this.#isInPlace = inPlaceFolder !== null;
     this.#blobs = new VersionBlobs(storage.layout, sessionId);
     this.#pack = new BaselinePack(storage.layout, sessionId);
     this.#hasRunTurns = hasRunTurns;
@@ -85,7 +91,9 @@ export class FileVersions {
 
   /** Records which files exist, and their content unless a turn has run. Call it before an agent starts. */
   async prepareForAgent(stop: AbortSignal): Promise<void> {
-    if (!this.#hasRunTurns) return this.captureBaseline("", stop);
+    if (!this.#hasRunTurns) {
+      return this.captureBaseline("", this.#isInPlace ? AbortSignal.any([stop, AbortSignal.timeout(PROJECT_BASELINE_MS)]) : stop);
+    }
     await this.#serialize(async () => {
       this.#listing ??= await this.#list();
     });
@@ -130,10 +138,13 @@ export class FileVersions {
       const skipped = new SkippedCount();
       if (!listing.isWhole) skipped.add("files");
       let changed = changedFiles(listing, known);
+      // The user also edits a project between turns.
+      const isUsers = (file: PresentFile) => this.#isInPlace && earlier?.isUntouched(file);
+      changed = changed.filter(([path, file]) => known.has(path) || !isUsers(file));
       // A file that only came into view is not a change of the turn. If it cannot be recorded as a baseline, it is reported after all.
-      const uncovered = changed.filter(([path, file]) => earlier?.isUncovered(path, file));
+      const uncovered = changed.filter(([path, file]) => isUsers(file) || earlier?.isUncovered(path, file));
       const recorded = await this.#addToBaseline(uncovered, [], stop).catch((error: NodeJS.ErrnoException) => void reasonOf(error));
-      changed = changed.filter(([path]) => !recorded?.has(path));
+      changed = changed.filter(([path, file]) => !recorded?.has(path) && !isUsers(file));
       let bytes = 0;
       for (let at = 0; at < changed.length; at += CONCURRENCY) {
         if (stop.aborted) skipped.add("stopped", changed.length - at);

@@ -112,7 +112,7 @@ export class FilesService implements FilesHandlers<Call> {
   }
 
   #workspace(session: SessionRef): string {
-    return this.#storage.layout.workspace(session.record.id);
+    return session.record.inPlaceFolder ?? this.#storage.layout.workspace(session.record.id);
   }
 }
 

@@ -40,6 +40,8 @@ export interface OpenOptions {
   readonly cursor: { readonly afterSeq?: number; readonly epoch?: string };
   /** Whether to replay the user's messages as well, because the client does not know the session. */
   readonly isLoad: boolean;
+  /** Explanation why the agent cannot see the client's folder. */
+  readonly notice?: string | null;
 }
 
 /** Result of opening a session. */
@@ -69,6 +71,7 @@ export class AcpSession implements Subscriber {
   readonly #options: AcpSessionOptions;
   #subscription: Subscription | null = null;
   #isClosed = false;
+  #notice: string | null = null;
   /** Sequence number of the last handled event. */
   #position = 0;
   /** Parts of the log that a replay omits, because their turns were rewound. */
@@ -97,11 +100,12 @@ export class AcpSession implements Subscriber {
    * @throws GatewayError INVALID_STATE if the client has left in the meantime
    * @throws Error if the log cannot be read
    */
-  async open({ cwd, cursor, isLoad }: OpenOptions): Promise<OpenResult> {
+  async open({ cwd, cursor, isLoad, notice }: OpenOptions): Promise<OpenResult> {
     const { session, client, broadcaster, events } = this.#options;
     this.#assertOpen();
     this.#unsubscribe();
     this.cwd = cwd;
+    this.#notice = notice ?? null;
     // No event is appended before the next `await`, so snapshot, cursor and subscription are consistent.
     const snapshot = session.snapshot();
     const plan = planReplay(cursor, snapshot);
@@ -128,6 +132,15 @@ export class AcpSession implements Subscriber {
     await replay.run(snapshot.lastSeq);
     this.#assertOpen();
     return { resume: plan.resume, epoch: snapshot.epoch, lastSeq: Math.max(snapshot.lastSeq, this.#position) };
+  }
+
+  /** Explains once why the agent cannot see the client's folder. It is a message, because editors collapse thoughts. */
+  sendNotice(): void {
+    if (this.#notice === null) return;
+    const content = { type: "text" as const, text: `${this.#notice}\n\n` };
+    this.#notice = null;
+    const update = { sessionUpdate: "agent_message_chunk", content, _meta: { notice: "project.unavailable" } };
+    this.#options.client.update(this.session.record.id, update);
   }
 
   /** Whether the client can answer a question or permission request. */

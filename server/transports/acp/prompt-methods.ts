@@ -33,6 +33,7 @@ export class PromptMethods {
       throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.", { sessionId: session.record.id });
     }
     const input = { ...promptOf(prompt, view.cwd), ...promptMeta(_meta) };
+    view.sendNotice();
     const running = view.prompts.run(input, cancelled);
     const naming = this.#sessions.nameAfter(input.text, session, caller);
     const { end, duplicate } = await running;

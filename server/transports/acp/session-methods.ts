@@ -25,6 +25,7 @@ import { canonicalId, type SessionFinder } from "../../core/request/authorize.ts
 import { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import type { EditorProjects } from "../../sessions/editor-projects.ts";
 import type { HistoryService } from "../../sessions/history/history-service.ts";
 import type { Broadcaster, Subscriber } from "../../sessions/log/broadcaster.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -49,6 +50,7 @@ export interface SessionMethodsOptions {
   readonly sessions: SessionsService;
   readonly directory: SessionFinder<SessionRuntime>;
   readonly catalogue: AgentCatalogue;
+  readonly projects: EditorProjects;
   /** Private addresses and ranges in which MCP servers may be. */
   readonly mcpNetworks: readonly string[];
   readonly broadcaster: Broadcaster;
@@ -79,18 +81,19 @@ export class SessionMethods {
     checkOpenParams(params);
     await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
     // Other keys of `_meta` are not validated, and must not reach the session.
-    const { agentType = catalogue.defaultType(), name, projectId, metadata } = newSessionMeta(params._meta);
+    const { agentType = catalogue.defaultType(), name, projectId, metadata, folderId } = newSessionMeta(params._meta);
+    const { folder, notice } = await this.#options.projects.decide(caller.member.tenantId, agentType, params.cwd, folderId);
     const { session: created } = await sessions.createSession(
       // An editor has its own files.
       { type: "create_session", agentType, repository: null, name, ...omitUndefined({ projectId, metadata }) },
       this.#call(caller, null),
-      params.cwd,
+      { cwd: params.cwd, inPlaceFolder: folder },
     );
     const session = await this.find(caller, created.id);
     try {
       session.mcpServers = params.mcpServers ?? [];
       await session.agent.activate();
-      const opened = await this.#open(session, caller, { cwd: params.cwd, cursor: {}, isLoad: false });
+      const opened = await this.#open(session, caller, { cwd: params.cwd, cursor: {}, isLoad: false, notice });
       return { sessionId: created.id, ...settingsOf(session, caller), _meta: metaOf(session, opened) };
     } catch (error) {
       // Delete the session, because the client does not know its ID and cannot use it.
@@ -182,7 +185,9 @@ export class SessionMethods {
     if (caller.member.may("session:write")) await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
     const session = await this.find(caller, params.sessionId);
     const activation = this.#activate(session, caller, params.mcpServers ?? []);
-    const opened = await this.#open(session, caller, { ...how, cwd: params.cwd });
+    const { inPlaceFolder, agentType } = session.record;
+    const notice = how.isLoad && inPlaceFolder === null ? this.#options.projects.noticeOnLoad(agentType) : null;
+    const opened = await this.#open(session, caller, { ...how, cwd: params.cwd, notice });
     // A client that resumes from a cursor already knows the agent's settings and does not have to wait for it.
     if (how.isLoad || how.cursor.afterSeq === undefined) await activation;
     return { ...settingsOf(session, caller), _meta: metaOf(session, opened) };

@@ -6,6 +6,7 @@ import { isWithin } from "../../../files/workspace/workspace-path.ts";
 import type { Isolation, Mount, PrivateHome } from "../../process/isolation.ts";
 import { minimalEnvironment } from "../../process/process-environment.ts";
 import type { Command } from "../../process/process-group.ts";
+import { projectMounts } from "../mounts/project-mounts.ts";
 import { resolvePath } from "../mounts/resolve-path.ts";
 import { mountsOf } from "../mounts.ts";
 import { bubblewrapArguments } from "./bubblewrap.ts";
@@ -64,6 +65,12 @@ async function containerMounts({ isolation, workspace, home, scratch }: LaunchPl
     }
   }
   const own = [workspace, home.path].map((path) => ({ source: path, target: path, isWritable: true }));
-  const all = [...mounts, { source: RUNNER, target: RUNNER, isWritable: false }, ...own, ...home.mounts];
+  const all = [
+    ...mounts,
+    { source: RUNNER, target: RUNNER, isWritable: false },
+    ...own,
+    ...projectMounts(isolation, workspace),
+    ...home.mounts,
+  ];
   return [...new Map(all.map((mount) => [mount.target, mount])).values()].sort((a, b) => a.target.length - b.target.length);
 }

@@ -1,0 +1,100 @@
+import { existsSync } from "node:fs";
+import { readFile, realpath, stat } from "node:fs/promises";
+import { homedir, hostname } from "node:os";
+import { isAbsolute, resolve } from "node:path";
+import type { AgentCatalogue } from "../agents/catalogue.ts";
+import { knownAgentOf } from "../agents/known-agents.ts";
+import { AgentError } from "../agents/runtime/agent-runtime.ts";
+import type { Layout } from "../core/storage/layout.ts";
+import { isWithin } from "../files/workspace/workspace-path.ts";
+import type { ProvisionSource } from "./agent/provisions.ts";
+
+const BOOT_ID = "/proc/sys/kernel/random/boot_id";
+const ELSEWHERE =
+  "The gateway does not have this folder: it runs on another machine or in a container. Run a gateway on this machine, or register " +
+  "the repository and start a session on it in the console.";
+const UNPROVEN = "The editor has not shown that it runs on the gateway's machine. Connect it through `diminuendo acp`.";
+const NOT_PERMITTED = "The folder is not below REPOSITORY_ROOTS. Ask the gateway's operator to add it for your tenant.";
+const TOO_WIDE = "The folder is, or contains, the home folder of the gateway's user. Open the folder of one project.";
+const HAS_SECRETS =
+  "The folder overlaps with the gateway's data or settings. Move DATA_DIR, AGENTS_FILE and the gateway's .env out of the project.";
+const IN_CLUSTER = "The sessions of a cluster move between machines. Register the repository and start a session on it in the console.";
+const OWN_WORKSPACE = "This session has its own workspace. Start a new session to work in the project.";
+
+export interface EditorProjectsOptions {
+  readonly layout: Layout;
+  readonly catalogue: Pick<AgentCatalogue, "entries">;
+  /** Whether a tenant may use a folder, given as a real path. */
+  readonly isPermitted: (tenantId: string, folder: string) => Promise<boolean>;
+  /** Returns the paths of the gateway's data and secrets. */
+  readonly hiddenPaths: () => Promise<readonly string[]>;
+}
+
+/** The place in which a new session works. */
+export interface ProjectDecision {
+  /** Real path of the project; null for the session's own workspace. */
+  readonly folder: string | null;
+  /** Explanation for the editor's user, if the agent cannot see the project. */
+  readonly notice: string | null;
+}
+
+/** Decides whether an agent program works in the project of an editor, in place. */
+export class EditorProjects {
+  readonly #options: EditorProjectsOptions;
+
+  constructor(options: EditorProjectsOptions) {
+    this.#options = options;
+  }
+
+  /** @param folderId see `AcpNewSessionMeta` */
+  async decide(tenantId: string, agentType: string, cwd: string, folderId: string | undefined): Promise<ProjectDecision> {
+    // Other runtimes use the editor's files and terminals, or none.
+    if (this.#options.catalogue.entries.get(agentType)?.runtime !== "acp") return { folder: null, notice: null };
+    if (folderId === undefined) return { folder: null, notice: this.#usesOwnDisk(agentType) ? noticeOf(UNPROVEN) : null };
+    const folder = isAbsolute(cwd) ? await realpath(cwd).catch(() => null) : null;
+    const isSame = folder !== null && (await folderIdOf(folder)) === folderId;
+    const problem = isSame ? await this.#problemOf(tenantId, folder) : ELSEWHERE;
+    return problem === null ? { folder, notice: null } : { folder: null, notice: noticeOf(problem) };
+  }
+
+  /** Returns the notice for an editor that loads a session which does not work in place. */
+  noticeOnLoad(agentType: string): string | null {
+    return this.#usesOwnDisk(agentType) ? noticeOf(OWN_WORKSPACE) : null;
+  }
+
+  /** Checks the project again whenever its agent starts. Add it after the source of `isolation`. */
+  readonly provide: ProvisionSource = async ({ tenantId, session: { id, inPlaceFolder }, deletesIn }, { isolation }) => {
+    if (inPlaceFolder === null || deletesIn !== undefined) return {};
+    const isPresent = (await realpath(inPlaceFolder).catch(() => null)) === inPlaceFolder;
+    const problem = isPresent ? await this.#problemOf(tenantId, inPlaceFolder) : "The folder was moved or deleted. Start a new session.";
+    if (problem !== null) throw new AgentError({ code: "AGENT_FAILED", message: `The agent cannot work in the project. ${problem}` });
+    const supportFolder = resolve(this.#options.layout.workspace(id));
+    return { supportFolder, isolation: isolation && { ...isolation, inPlace: { supportFolder } } };
+  };
+
+  #usesOwnDisk(agentType: string): boolean {
+    const entry = this.#options.catalogue.entries.get(agentType);
+    return entry !== undefined && knownAgentOf(entry) !== undefined;
+  }
+
+  async #problemOf(tenantId: string, folder: string): Promise<string | null> {
+    const { layout, isPermitted, hiddenPaths } = this.#options;
+    if (layout.hasCopies) return IN_CLUSTER;
+    if (!(await isPermitted(tenantId, folder))) return NOT_PERMITTED;
+    if (folder === "/" || isWithin(folder, await realpath(homedir()).catch(() => homedir()))) return TOO_WIDE;
+    // A mask in the sandbox would not suffice: the gateway itself reads the workspace for clients.
+    const overlaps = (await hiddenPaths()).some((path) => (isWithin(folder, path) || isWithin(path, folder)) && existsSync(path));
+    return overlaps ? HAS_SECRETS : null;
+  }
+}
+
+function noticeOf(problem: string): string {
+  return `The agent cannot see your project, except for files that it requests from the editor. ${problem}`;
+}
+
+/** Returns null if the path is not a folder. */
+async function folderIdOf(path: string): Promise<string | null> {
+  const stats = await stat(path, { bigint: true }).catch(() => null);
+  const machine = await readFile(BOOT_ID, "utf8").catch(() => hostname());
+  return stats?.isDirectory() ? `${machine.trim()}:${stats.dev}:${stats.ino}` : null;
+}
