@@ -1,20 +1,24 @@
 import { constants } from "node:fs";
 import { copyFile, mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
-import type { DurableEvent, FileChanged, FileRestored, Fork, Session, SessionRepository } from "../../generated/gateway/types.ts";
+import type { DurableEvent, Fork, Session, SessionRepository } from "../../generated/gateway/types.ts";
 import { isForkable, parseStoredSession } from "../agents/acp/agent-memory.ts";
-import { invalidField } from "../core/request/gateway-error.ts";
+import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
 import type { Statement } from "../core/storage/requests.ts";
-import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, type SessionTotals } from "../core/storage/session-totals.ts";
 import type { Storage } from "../core/storage/storage.ts";
+import { BaselinePack } from "../files/workspace/baseline-pack.ts";
 import { copyBaseline, executableMode } from "../files/workspace/copy-baseline.ts";
 import { keptFileHashes, relinkKeptFiles } from "../files/workspace/kept-files.ts";
-import { copyToWorkspace } from "../files/workspace/workspace.ts";
-import { nullIfMissing } from "../files/workspace/workspace-path.ts";
+import { copyToWorkspace, removeFromWorkspace } from "../files/workspace/workspace.ts";
+import { nullIfMissing, nullIfOutside } from "../files/workspace/workspace-path.ts";
 import { MemoryFile } from "./agent/memory-file.ts";
 import { copyTranscripts } from "./agent/transcript-files.ts";
 import { creationEntry } from "./audited-session.ts";
 import type { InitialScope } from "./credential-scope.ts";
+import { ForkedLog } from "./forking/forked-log.ts";
+import { forkedSource, forkRepository } from "./forking/forked-repository.ts";
+import { GitError } from "./git/git.ts";
+import type { SessionGit } from "./git/session-git.ts";
 import type { HistoryService } from "./history/history-service.ts";
 import type { SessionLog } from "./log/session-log.ts";
 import type { McpServers } from "./mcp/mcp-servers.ts";
@@ -25,7 +29,7 @@ import type { SessionRecord } from "./session-record.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { setSessionFields } from "./session-store.ts";
 import type { SessionsService } from "./sessions-service.ts";
-import { type ReadTurn, trackTurn } from "./state/open-turn.ts";
+import type { ReadTurn } from "./state/open-turn.ts";
 
 export interface SessionForkerOptions {
   storage: Storage;
@@ -34,6 +38,7 @@ export interface SessionForkerOptions {
   history: HistoryService;
   mcpServers: Pick<McpServers, "forFork">;
   scopeOf: InitialScope;
+  git: SessionGit;
 }
 
 const PAGE_EVENTS = 1000;
@@ -53,33 +58,53 @@ export class SessionForker {
    */
   async fork(call: SessionCall, { seq, name }: Fork, keep: (record: SessionRecord) => Statement[]): Promise<Session> {
     const source = call.session;
+    const { tenantId } = call.membership;
+    if (seq === undefined) await this.#takeCheckpoint(tenantId, source);
     const untilSeq = seq ?? source.log.committedSeq;
     if (untilSeq > source.log.committedSeq)
       throw invalidField("/seq", `must not exceed ${source.log.committedSeq}, the last event of the session`);
     const { agentType, name: original, projectId, metadata, cwd } = source.record;
     const repository = source.record.repository === null ? null : unclonedOf(source.record.repository);
+    const origin = source.record.source;
+    const sourceOf = ({ id }: SessionRecord) => origin && forkedSource(origin, id);
     const storeServers = await this.#options.mcpServers.forFork(call, source.record.id);
     const credentialScope = await this.#options.scopeOf(call, agentType);
     const fork = await this.#options.directory.createFrom(
-      call.membership.tenantId,
+      tenantId,
       { agentType, name: name ?? original, projectId, metadata, cwd, repository, createdBy: call.membership.userId, credentialScope },
       (record) => [
-        setSessionFields(record.id, { copiedSeq: untilSeq }),
+        setSessionFields(record.id, { copiedSeq: untilSeq, source: sourceOf(record) }),
         creationEntry(call.origin, record, source.record.id),
         ...storeServers(record.id),
       ],
-      (record, log) => this.#fill(source, untilSeq, record, log),
+      (record, log) => this.#fill(tenantId, source, untilSeq, Object.assign(record, { source: sourceOf(record) }), log),
       keep,
     );
     return this.#options.sessions.announceCreation(call, fork);
   }
 
-  async #fill(source: SessionRuntime, untilSeq: number, record: SessionRecord, log: SessionLog): Promise<ReadTurn | null> {
+  /** Records the changes since the last turn of an idle session. If that fails, the fork gets the newest checkpoint of the log. */
+  async #takeCheckpoint(tenantId: string, source: SessionRuntime): Promise<void> {
+    const { state = "ready" } = source.record.source ?? source.record.repository ?? {};
+    if (source.isBusy || state !== "ready") return;
+    await this.#options.git.checkpoints.take(tenantId, source).catch((error: unknown) => {
+      if (!(error instanceof GitError)) throw error;
+    });
+    await source.log.whenCommitted(source.log.lastSeq);
+  }
+
+  async #fill(
+    tenantId: string,
+    source: SessionRuntime,
+    untilSeq: number,
+    record: SessionRecord,
+    log: SessionLog,
+  ): Promise<ReadTurn | null> {
     const copied = new ForkedLog();
     for (let after = 0; after < untilSeq; ) {
       const { texts, reached } = await this.#options.history.eventTexts(source, after, Math.min(PAGE_EVENTS, untilSeq - after));
       for (const text of texts) {
-        copied.add(text);
+        copied.add(JSON.parse(text) as DurableEvent);
         for (const hash of keptFileHashes(text, source.record.id)) copied.kept.add(hash);
         log.appendJson(withSessionId(text, source.record.id, record.id));
       }
@@ -89,7 +114,8 @@ export class SessionForker {
     }
     const { status, inputTokens, outputTokens, cost } = copied.totals;
     Object.assign(record, { status, inputTokens, outputTokens, cost, lastSeq: log.lastSeq });
-    await this.#copyFiles(source.record.id, record.id, copied);
+    const left = await this.#restoreCheckpoint(tenantId, source.record, record, copied);
+    await this.#copyFiles(source.record.id, record.id, copied, (path) => left?.has(path) ?? true);
     await copyTranscripts(this.#options.storage.layout, source.record.id, record.id, copied.turnIds);
     if (copied.openTurn === null && mayReadAgentFiles(record, source.record)) await this.#offerAgentSession(source, untilSeq, record.id);
     // Files that were removed meanwhile have been skipped.
@@ -111,38 +137,40 @@ export class SessionForker {
     await new MemoryFile(storage.layout, forkId).setOriginal({ sessionId, memory });
   }
 
-  /** Copies all stored file versions, and writes the newest version of each file to the workspace. */
-  async #copyFiles(from: string, to: string, { files: versions, kept }: ForkedLog): Promise<void> {
+  /** Returns the paths that file versions have to restore; null for all. @throws GatewayError CONFLICT if git fails */
+  async #restoreCheckpoint(tenantId: string, original: SessionRecord, fork: SessionRecord, log: ForkedLog): Promise<Set<string> | null> {
+    const { storage, git } = this.#options;
+    if (log.newest === null) return null;
+    const baseline = await new BaselinePack(storage.layout, original.id).readIndex();
+    const versioned = [...new Set([...baseline.keys(), ...log.files.map(({ path }) => path)])];
+    try {
+      return await forkRepository(
+        { git, tenantId, original, fork, checkpoints: [...log.checkpoints.keys()], newest: log.newest },
+        versioned,
+      );
+    } catch (error) {
+      throw error instanceof GitError ? new GatewayError("CONFLICT", `The repository cannot be forked. ${error.message}`) : error;
+    }
+  }
+
+  /** Copies all stored file versions, and gives the wanted files of the workspace their newest version. */
+  async #copyFiles(from: string, to: string, { files: versions, kept }: ForkedLog, isWanted: (path: string) => boolean): Promise<void> {
     const { layout } = this.#options.storage;
     const hashes = versions.flatMap(({ hash, baseline }) => (baseline === undefined ? [hash] : [hash, baseline.hash]));
     for (const hash of new Set([...hashes, ...kept])) {
       await copy(layout.blob(from, hash), layout.blob(to, hash));
     }
     const newest = new Map(versions.map((version) => [version.path, version]));
-    for (const { path, hash, change } of newest.values()) {
+    const wanted = [...newest.values()].filter(({ path }) => isWanted(path));
+    // Deletions come first, because a folder may have taken the place of a file.
+    for (const { path, change } of wanted)
+      if (change === "deleted") await removeFromWorkspace(layout.workspace(to), path, "file", "none").catch(nullIfOutside);
+    for (const { path, hash, change } of wanted) {
       if (change === "deleted") continue;
       const mode = await executableMode(layout.workspace(from), path);
       await copyToWorkspace(layout.workspace(to), path, layout.blob(from, hash), mode).catch(nullIfMissing);
     }
-    await copyBaseline(layout, from, to, (path) => newest.get(path));
-  }
-}
-
-/** State accumulated while a log is copied. */
-class ForkedLog {
-  totals: SessionTotals = EMPTY_TOTALS;
-  readonly files: (FileChanged | FileRestored)[] = [];
-  /** Hashes of the files that events link to. */
-  readonly kept = new Set<string>();
-  readonly turnIds: string[] = [];
-  openTurn: ReadTurn | null = null;
-
-  add(json: string): void {
-    const event = JSON.parse(json) as DurableEvent;
-    if (isCounted(event.type)) this.totals = addEvent(this.totals, event as CountedEvent);
-    this.openTurn = trackTurn(this.openTurn, event);
-    if (event.type === "turn_started") this.turnIds.push(event.turnId);
-    if (event.type === "file_changed" || event.type === "file_restored") this.files.push(event);
+    await copyBaseline(layout, from, to, (path) => newest.get(path), isWanted);
   }
 }
 
@@ -151,7 +179,7 @@ function mayReadAgentFiles(fork: SessionRecord, source: SessionRecord): boolean 
   return source.credentialScope !== "personal" || (fork.credentialScope === "personal" && fork.createdBy === source.createdBy);
 }
 
-/** Returns the repository of a fork. The fork has copies of the files, but the repository itself is cloned again. */
+/** Returns the repository of a fork. It is ready once its clone is set up. */
 function unclonedOf({ owner, name, ref }: SessionRepository): SessionRepository {
   return { owner, name, ref, state: "cloning" };
 }

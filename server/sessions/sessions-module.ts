@@ -124,7 +124,7 @@ export function sessionsModule(
   const streams = new EventStreams(broadcaster, storage.sessionEvents);
   const files = new FilesService(storage);
   const restoring = new RestoreService({ storage, files, copies, logger: log });
-  const forker = new SessionForker({ storage, directory, sessions, history, mcpServers, scopeOf });
+  const forker = new SessionForker({ storage, directory, sessions, history, mcpServers, scopeOf, git: parts.git });
   const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, layout, log };
   const signIns = new AgentSignIns({ catalogue, run: (signIn) => runSignIn(forSignIns, signIn), keeper: signInKeeper, gateways, now });
   const offered = new OfferedSettings({

@@ -13,12 +13,14 @@ const EXECUTABLE = 0o100;
  * Copies the versions that no event has reported to another session, and writes those files to its workspace.
  *
  * @param reported returns the newest version of a file in the log of the other session
+ * @param isWanted whether to write a file
  */
 export async function copyBaseline(
   layout: Layout,
   from: string,
   to: string,
   reported: (path: string) => { iteration: number } | undefined,
+  isWanted: (path: string) => boolean = () => true,
 ): Promise<void> {
   const pack = new BaselinePack(layout, from);
   const index = await pack.readIndex();
@@ -29,7 +31,7 @@ export async function copyBaseline(
   await new BaselinePack(layout, to).writeIndex([...index]);
   await mkdir(layout.workspace(to), { recursive: true });
   for (const [path, entry] of index) {
-    const content = entry.deleted || !isUnreported(entry, reported(path)) ? null : await pack.read(entry);
+    const content = entry.deleted || !isWanted(path) || !isUnreported(entry, reported(path)) ? null : await pack.read(entry);
     if (content === null) continue;
     await writeWorkspaceFile(layout.workspace(to), path, content, await executableMode(layout.workspace(from), path));
   }
