@@ -11,7 +11,7 @@ model Archive {
   /** The entry `manifest.json`. */
   manifest: ArchiveManifest;
 
-  /** The entries `sessions/{id}/session.json`. Beside each are `workspace/{path}`, `versions/{hash}` and `baseline`. */
+  /** The entries `sessions/{id}/session.json`. Beside each are `workspace/{path}`, `versions/{hash}`, `baseline` and `checkpoints.pack`. */
   sessions?: ArchivedSession[];
 
   /** The lines of the entries `sessions/{id}/events.jsonl`. */
@@ -98,6 +98,15 @@ model ArchivedSession {
   /** Repository in the workspace. */
   repository?: SessionRepository;
 
+  /** Registered repository that the session began with. An import keeps it only if the tenant has that repository. */
+  source?: SessionSource;
+
+  /** Contents of the entry `checkpoints.pack`. If one of them is `current`, the workspace has no entries below `.git`. */
+  checkpoints?: ArchivedCheckpoints;
+
+  /** Symbolic links of the workspace. Absent if there are none. */
+  links?: ArchivedLink[];
+
   /** User who created the session. */
   createdBy: UserId;
 
@@ -112,6 +121,29 @@ model ArchivedSession {
 
   /** Versions of workspace files that no event has reported. */
   baseline: ArchivedBaselineFile[];
+}
+
+/** The checkpoints of a session. Their pack of git objects is self-contained. */
+model ArchivedCheckpoints {
+  /** IDs of all checkpoints. */
+  ids: GitObjectId[];
+
+  /** Checkpoint that an import restores. Absent if the workspace is no repository any more. */
+  current?: GitObjectId;
+
+  /** Commit with which the changes of the session are compared. */
+  base?: GitObjectId;
+}
+
+/** A symbolic link of a workspace. */
+model ArchivedLink {
+  /** Path in the workspace. */
+  path: string;
+
+  /** Content of the link. */
+  @minLength(1)
+  @maxLength(4095)
+  target: string;
 }
 
 /** A version of a workspace file that no event has reported. */

@@ -1,3 +1,4 @@
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
@@ -8,6 +9,8 @@ import { readServerNames } from "../../sessions/mcp/mcp-server-store.ts";
 import { completeSessions, readSessions } from "../../sessions/session-store.ts";
 import type { ArchiveExport } from "./archive/archive-export.ts";
 import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
+import type { PackedCheckpoints } from "./archive/session-export.ts";
+import { packCheckpoints } from "./archived-repositories.ts";
 import { PARTS } from "./parts/all-parts.ts";
 import type { ExportContext } from "./parts/archive-part.ts";
 import { credentialNames, memberList } from "./parts/people.ts";
@@ -92,8 +95,15 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
     const live = batch.filter(({ status }) => LIVE_SESSION_STATUS.has(status)).map(({ id }) => id);
     await directory.recovery.complete(tenantId, live);
     const ids = batch.map(({ id }) => id);
+    const packs = new Map<string, PackedCheckpoints>();
+    for (const id of ids) {
+      const packed = await packCheckpoints(id, context);
+      if (packed !== null) packs.set(id, packed);
+    }
     await Promise.all(ids.map((id) => storage.applyWal({ sessionId: id }).catch(unlessCorrupt)));
-    return thread("addSessions", await readSessions(storage, tenantId, ids));
+    const added = await thread("addSessions", await readSessions(storage, tenantId, ids), packs);
+    for (const { path } of packs.values()) await rm(path);
+    return added;
   };
   /** A helper writes every second batch to its own file. The archive is the same as without it. */
   const addAll = async (helper: ThreadCall<ArchiveExport> | null) => {

@@ -70,7 +70,7 @@ async function importSessions(context: ImportContext, items: ImportedItems, shar
   const take = async ({ sessions, fraction }: SessionBatch) => {
     signal.throwIfAborted();
     const records = sessions.flatMap(({ record }) => record ?? []);
-    if (!dryRun) await placeSessions(records, context, items, by.origin);
+    if (!dryRun) await placeSessions(sessions, context, items, by.origin);
     else for (const { id } of records) for (const path of staging.foldersOf(id)) await removeTree(path);
     for (const { originalId, id, record } of sessions) {
       const isImported = record !== null || items.earlier("sessions").has(id);

@@ -7,6 +7,7 @@ import type { Gateways } from "../../core/util/gateways.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { RoleStore } from "../../identity/people/roles/role-store.ts";
+import type { Checkpoints } from "../../sessions/git/checkpoints.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { Automations } from "../automations/automations.ts";
@@ -25,6 +26,7 @@ export interface TransferServices {
   readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage">;
   readonly catalogue: Pick<AgentCatalogue, "check" | "defaultType" | "pricing">;
   readonly directory: Pick<SessionDirectory, "find" | "openTenant" | "recovery">;
+  readonly checkpoints: Pick<Checkpoints, "storeOf" | "take" | "restore">;
   readonly broadcaster: Pick<Broadcaster, "announceEverywhere">;
   readonly configStore: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
   readonly members: Pick<MemberDirectory, "current" | "list">;

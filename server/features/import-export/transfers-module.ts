@@ -14,7 +14,7 @@ import { ExportsOperations, ImportsOperations } from "./transfers-operations.ts"
 /** @param sharedStore loads the store of the cluster's sessions; null without a cluster */
 export function transfersModule(
   { storage, gateways, now }: ModuleContext,
-  { uploads, directory, broadcaster, catalogue }: SessionParts,
+  { uploads, directory, broadcaster, catalogue, git }: SessionParts,
   { members, roles }: People,
   { configStore }: Settings,
   { automations }: { automations: Automations },
@@ -29,6 +29,7 @@ export function transfersModule(
     uploads,
     catalogue,
     directory,
+    checkpoints: git.checkpoints,
     broadcaster,
     configStore,
     members,

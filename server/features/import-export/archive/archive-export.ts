@@ -7,7 +7,7 @@ import { TransferError } from "../transfer-error.ts";
 import { ARCHIVE_VERSION, contentHashOf, type ListName, listEntry, MANIFEST, roomEventsEntry, sessionEntries } from "./archive-format.ts";
 import { linePieces, readFilePieces } from "./file-pieces.ts";
 import { hasMoreValues } from "./json-values.ts";
-import { exportSession } from "./session-export.ts";
+import { exportSession, type PackedCheckpoints } from "./session-export.ts";
 import type { ThreadContext } from "./thread-context.ts";
 import { type ZipPart, ZipWriter } from "./zip-writer.ts";
 
@@ -23,13 +23,13 @@ export class ArchiveExport {
   }
 
   /** Adds sessions. Leaves out one whose database is damaged, or that is deleted meanwhile. Returns the IDs of the others. */
-  async addSessions(records: readonly SessionRecord[]): Promise<string[]> {
+  async addSessions(records: readonly SessionRecord[], packs: ReadonlyMap<string, PackedCheckpoints>): Promise<string[]> {
     const { tally } = this.#context;
     const added: string[] = [];
     for (const record of records) {
       const { mark } = this.#zip;
       try {
-        await exportSession(record, { ...this.#context, add: (...entry) => this.#add(...entry) });
+        await exportSession(record, { ...this.#context, packed: packs.get(record.id), add: (...entry) => this.#add(...entry) });
         tally.count("sessions", "done");
         added.push(record.id);
       } catch (error) {

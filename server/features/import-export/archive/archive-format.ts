@@ -1,6 +1,8 @@
 import { createHash } from "node:crypto";
+import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Archive, ArchiveEntry } from "../../../../generated/gateway/types.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
 
 /** Version of the format that the gateway writes, and the newest one that it reads. */
 export const ARCHIVE_VERSION = 1;
@@ -20,6 +22,21 @@ export const ARCHIVE_LIMITS: ArchiveLimits = LIMITS;
 /** Lists that an import only reports. They differ between gateways until people have joined. */
 const REPORTED: ReadonlySet<string> = new Set([listEntry("members"), listEntry("credentials")]);
 
+/** Packs of checkpoints. Their bytes depend on how git has stored the objects; the IDs in `session.json` identify their content. */
+const PACK = /^sessions\/[^/]+\/checkpoints\.pack$/;
+/** Files by which a repository runs programs, or reads other folders. */
+const GIT_SETTINGS = /(^|\/)\.git(\/(modules\/.+\/|worktrees\/[^/]+\/)?(config|config\.worktree|commondir|hooks\/.*|objects\/info\/(http-)?alternates))?$/i;
+
+/** Whether a file of a workspace configures git. Archives do not carry these. */
+export function isGitSetting(path: string): boolean {
+  return GIT_SETTINGS.test(path);
+}
+
+/** Returns the path at which the pack of an imported session waits until its store receives it. */
+export function waitingPack(layout: Layout, sessionId: string): string {
+  return join(layout.session(sessionId), "checkpoints.pack");
+}
+
 export function listEntry(name: ListName): string {
   return `${name}.jsonl`;
 }
@@ -36,6 +53,7 @@ export function sessionEntries(sessionId: string) {
     session: `${folder}session.json`,
     events: `${folder}events.jsonl`,
     baseline: `${folder}baseline`,
+    checkpoints: `${folder}checkpoints.pack`,
     versions: `${folder}versions/`,
     workspace: `${folder}workspace/`,
   };
@@ -45,7 +63,7 @@ export function sessionEntries(sessionId: string) {
 export function contentHashOf(entries: readonly ArchiveEntry[]): string {
   const digest = createHash("sha256");
   for (const { name, hash, executable } of entries) {
-    if (!REPORTED.has(name)) digest.update(`${hash} ${executable ? "x" : "-"} ${name}\0`);
+    if (!REPORTED.has(name) && !PACK.test(name)) digest.update(`${hash} ${executable ? "x" : "-"} ${name}\0`);
   }
   return digest.digest("hex");
 }

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { closeSync, mkdirSync, openSync, rmSync, writeFileSync } from "node:fs";
+import { closeSync, mkdirSync, openSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, sep } from "node:path";
 import { buffer } from "node:stream/consumers";
 import * as validators from "../../../../generated/gateway/archive-validators.js";
@@ -134,6 +134,13 @@ export class ListedEntries {
     } finally {
       closeSync(file);
     }
+  }
+
+  /** Creates a symbolic link in an existing folder. @throws TransferError if the file system rejects it */
+  makeLink(path: string, target: string): void {
+    this.#context.checkAborted();
+    if (target.includes("\0")) throw new TransferError("The target of the link contains NUL.");
+    withValidName(() => symlinkSync(target, path));
   }
 
   /** Creates a folder with its parents. @throws TransferError if the file system rejects the name, or the archive has too many folders */

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { logHead, serializeDurable } from "../../../../generated/gateway/serializers.ts";
-import type { ArchivedBaselineFile, ArchivedSession, DurableEvent, SessionRepository } from "../../../../generated/gateway/types.ts";
+import type { ArchivedBaselineFile, ArchivedCheckpoints, ArchivedLink, ArchivedSession, DurableEvent, SessionRepository, SessionSource } from "../../../../generated/gateway/types.ts";
 import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
 import { isHash } from "../../../core/storage/content-hash.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
@@ -12,13 +12,21 @@ import { BaselinePack } from "../../../files/workspace/baseline-pack.ts";
 import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type ReadTurn, trackTurn } from "../../../sessions/state/open-turn.ts";
+import { workspaceOf } from "../../../sessions/workspace-of.ts";
 import type { Tally } from "../tally.ts";
 import { type ArchiveLimits, sessionEntries } from "./archive-format.ts";
 import { linePieces, readFilePieces } from "./file-pieces.ts";
 import { logEnding } from "./log-ending.ts";
 import { visitWorkspace } from "./workspace-export.ts";
 
+/** A file with the checkpoints of a session. */
+export interface PackedCheckpoints {
+  readonly path: string;
+  readonly described: ArchivedCheckpoints;
+}
+
 export interface SessionExportOptions {
+  readonly packed: PackedCheckpoints | undefined;
   readonly layout: Layout;
   readonly limits: ArchiveLimits;
   readonly tally: Tally;
@@ -26,6 +34,7 @@ export interface SessionExportOptions {
   readonly add: (name: string, pieces: Iterable<Buffer>, isExecutable?: boolean) => void;
 }
 
+const NOT_CLONED = "The session was exported before its repository was cloned.";
 /** Number of events that are read at once. Each may have `eventBytes`. */
 const PAGE_EVENTS = 256;
 /** Events as lines. SQLite joins them, because decoding and encoding each one takes a third of the time of an export. */
@@ -40,7 +49,7 @@ const LAST_TURN = `
 
 /** Adds the entries of a session to an archive. The log comes first, so that the archive has every version that it mentions. */
 export async function exportSession(record: SessionRecord, options: SessionExportOptions): Promise<void> {
-  const { layout, limits, tally, add } = options;
+  const { layout, limits, tally, add, packed } = options;
   const { id } = record;
   const names = sessionEntries(id);
   add(names.events, logPieces(layout, id));
@@ -50,18 +59,24 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   if (baseline.length > 0 && existsSync(content)) add(names.baseline, readFilePieces(content));
   // The gateway places them again when the agent starts.
   const skills = existsSync(layout.placedSkills(id)) ? await readPlacedSkills(layout, id) : [];
-  const emptyFolders = existsSync(layout.workspace(id))
+  if (packed !== undefined) add(names.checkpoints, readFilePieces(packed.path));
+  const skipped = new Set([...skills.map(({ folder }) => folder), ...(packed?.described.current === undefined ? [] : [".git"])]);
+  const links: ArchivedLink[] = [];
+  const workspace = workspaceOf(layout, record);
+  const emptyFolders = existsSync(workspace)
     ? visitWorkspace(
-        layout.workspace(id),
-        { skipped: new Set(skills.map(({ folder }) => folder)), prefix: names.workspace, maxFileBytes: limits.archiveEntryBytes },
+        workspace,
+        { skipped, prefix: names.workspace, maxFileBytes: limits.archiveEntryBytes },
         {
           file: (path, pieces, isExecutable) => add(names.workspace + path, pieces, isExecutable),
+          link: (path, target) => void links.push({ path, target }),
           leftOut: (path, reason) => tally.warn({ entry: names.workspace + path }, reason),
         },
       )
     : [];
   if (record.queuedTurns > 0) tally.warn({ entry: names.session }, "The session has queued turns, which are not exported.");
-  add(names.session, [Buffer.from(`${JSON.stringify({ ...described(record), emptyFolders, baseline }, null, 2)}\n`)]);
+  const optional = omitUndefined({ checkpoints: packed?.described, links: links.length > 0 ? links : undefined });
+  add(names.session, [Buffer.from(`${JSON.stringify({ ...described(record), ...optional, emptyFolders, baseline }, null, 2)}\n`)]);
 }
 
 function described(record: SessionRecord): Omit<ArchivedSession, "emptyFolders" | "baseline"> {
@@ -69,6 +84,7 @@ function described(record: SessionRecord): Omit<ArchivedSession, "emptyFolders" 
   return {
     ...{ id, name, agentType, metadata, archived },
     ...omitUndefined({ projectId: projectId ?? undefined, cwd: cwd ?? undefined, repository: repository ? atRest(repository) : undefined }),
+    ...(record.source === null ? {} : { source: sourceAtRest(record.source) }),
     ...{ createdBy, createdAt: new Date(createdAt).toISOString(), updatedAt: new Date(updatedAt).toISOString() },
   };
 }
@@ -76,7 +92,13 @@ function described(record: SessionRecord): Omit<ArchivedSession, "emptyFolders" 
 /** Returns the repository of a copied session. If it is not cloned completely, the next turn clones it. */
 export function atRest({ owner, name, ref, state }: SessionRepository): SessionRepository {
   if (state === "ready") return { owner, name, ref, state };
-  return { owner, name, ref, state: "failed", message: "The session was exported before its repository was cloned." };
+  return { owner, name, ref, state: "failed", message: NOT_CLONED };
+}
+
+/** Like `atRest`, for a registered repository. */
+export function sourceAtRest({ repositoryId, kind, name, ref, branch, includeUncommitted, state }: SessionSource): SessionSource {
+  const source = { repositoryId: repositoryId.toLowerCase(), kind, name, ref, branch, includeUncommitted };
+  return state === "ready" ? { ...source, state } : { ...source, state: "failed", message: NOT_CLONED };
 }
 
 /** Reads a log as of one moment, and ends what is open in it. */

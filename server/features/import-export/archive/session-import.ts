@@ -1,4 +1,4 @@
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import * as validators from "../../../../generated/gateway/archive-validators.js";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ArchivedSession, DurableEvent } from "../../../../generated/gateway/types.ts";
@@ -10,12 +10,12 @@ import { newRecord, type SessionRecord } from "../../../sessions/session-record.
 import { SYSTEM_USER } from "../../../sessions/state/session-state.ts";
 import type { Location } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
-import { pathDefect, sessionEntries } from "./archive-format.ts";
+import { isGitSetting, pathDefect, sessionEntries, waitingPack } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
 import { eachLine } from "./file-pieces.ts";
 import type { ListedEntries } from "./listed-entries.ts";
 import { type AppendEvent, buildLog } from "./session-builder.ts";
-import { atRest } from "./session-export.ts";
+import { atRest, sourceAtRest } from "./session-export.ts";
 import { type ImportContext, LAST_TIME, type ReadSession, type SessionSource } from "./session-source.ts";
 
 const SESSION_FOLDER = /^sessions\/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\//;
@@ -69,7 +69,7 @@ class SessionImport {
       const record = await buildLog(draft, (append) => this.#readLog(append));
       await this.#extractFiles(id, described, names);
       ids.take(id);
-      return { originalId, id, record };
+      return { originalId, id, record, checkpoints: described.checkpoints };
     } catch (error) {
       if (!(error instanceof TransferError)) throw error;
       tally.fail("sessions", this.#at, `${error.message} The session is left out.`);
@@ -85,6 +85,8 @@ class SessionImport {
     const { name, agentType, projectId, metadata, archived, cwd = null, repository, createdBy, emptyFolders, baseline } = described;
     if (described.id.toLowerCase() !== this.#originalId) throw new TransferError("The ID does not match the name of the entry.");
     for (const path of emptyFolders) checkPath(this.#names.workspace + path);
+    for (const { path } of described.links ?? []) checkPath(this.#names.workspace + path);
+    if ((described.links?.length ?? 0) > this.#context.limits.archiveEntries) throw new TransferError("The workspace has too many links.");
     for (const { path } of baseline) checkRecordedPath(path);
     const stored = this.#entries.find(this.#names.baseline)?.size ?? 0;
     if (baseline.some(({ offset, size }) => offset !== null && (offset + size > stored || size > LIMITS.iterationBytes))) {
@@ -95,6 +97,7 @@ class SessionImport {
     const session = {
       ...{ name, agentType, metadata, cwd, projectId: projectId?.toLowerCase() ?? null },
       repository: repository === undefined ? null : atRest(repository),
+      source: described.source === undefined ? null : sourceAtRest(described.source),
       createdBy: this.#context.keepsAuthors ? createdBy : this.#context.userId,
     };
     return { ...newRecord(id, session, createdAt), archived, updatedAt };
@@ -122,7 +125,7 @@ class SessionImport {
     }
   }
 
-  async #extractFiles(id: string, { emptyFolders, baseline }: ArchivedSession, names: readonly string[]): Promise<void> {
+  async #extractFiles(id: string, { emptyFolders, baseline, links = [], checkpoints }: ArchivedSession, names: readonly string[]): Promise<void> {
     const { staging, tally } = this.#context;
     const attempt = async (entry: string, run: () => Promise<unknown>) => {
       try {
@@ -132,9 +135,30 @@ class SessionImport {
         tally.error({ entry }, error.message);
       }
     };
-    for (const name of names) await attempt(name, () => this.#extract(id, name));
+    const { workspace } = this.#names;
+    // A checkpoint creates the repository.
+    const isTaken = (path: string) => !isGitSetting(path) && (checkpoints?.current === undefined || !/^\.git\//i.test(path));
+    for (const name of names) {
+      if (!name.startsWith(workspace) || isTaken(name.slice(workspace.length))) await attempt(name, () => this.#extract(id, name, checkpoints !== undefined));
+      else if (!name.endsWith(".sample")) tally.warn({ entry: name }, "Settings and hooks of git are not imported.");
+    }
+    if (checkpoints !== undefined && !names.includes(this.#names.checkpoints)) {
+      tally.error({ entry: this.#names.checkpoints }, "The entry is missing from the archive.");
+    }
     for (const path of emptyFolders) {
       await attempt(this.#names.workspace + path, async () => this.#entries.makeFolder(join(staging.workspace(id), path)));
+    }
+    // Create all files and folders before the first link, so that no path leads through one.
+    const placed: typeof links = [];
+    for (const link of links) {
+      await attempt(workspace + link.path, async () => {
+        if (/(^|\/)\.git(\/|$)/i.test(link.path)) throw new TransferError("Links in the folder of a repository are not imported.");
+        this.#entries.makeFolder(dirname(join(staging.workspace(id), link.path)));
+        placed.push(link);
+      });
+    }
+    for (const { path, target } of placed) {
+      await attempt(workspace + path, async () => this.#entries.makeLink(join(staging.workspace(id), path), target));
     }
     if (baseline.length === 0) return;
     await new BaselinePack(staging, id).writeIndex(
@@ -142,12 +166,13 @@ class SessionImport {
     );
   }
 
-  async #extract(id: string, name: string): Promise<void> {
+  async #extract(id: string, name: string, hasPack: boolean): Promise<void> {
     const { staging } = this.#context;
     const { session, events, baseline, versions, workspace } = this.#names;
     if (name === session || name === events) return;
     checkPath(name);
     if (name.startsWith(workspace)) return this.#entries.extract(name, join(staging.workspace(id), name.slice(workspace.length)));
+    if (hasPack && name === this.#names.checkpoints) return this.#entries.extract(name, waitingPack(staging, id));
     if (name === baseline) return this.#entries.extract(name, join(staging.baseline(id), "content"));
     const hash = name.slice(versions.length);
     if (!name.startsWith(versions) || !isHash(hash)) throw new TransferError("A session has no entry with this name.");

@@ -1,3 +1,4 @@
+import type { ArchivedCheckpoints } from "../../../../generated/gateway/types.ts";
 import type { Layout } from "../../../core/storage/layout.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionIds } from "./session-ids.ts";
@@ -32,6 +33,8 @@ export interface ReadSession {
   readonly id: string;
   /** Null if the tenant has the session already. Otherwise its folder waits to be added. */
   readonly record: SessionRecord | null;
+  /** Contents of the pack that waits in that folder. */
+  readonly checkpoints?: ArchivedCheckpoints | undefined;
 }
 
 /** Yields after each session or bad element of a file, with the share of the file that is read. */

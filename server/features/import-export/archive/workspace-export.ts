@@ -1,7 +1,7 @@
-import { closeSync, type Dirent, fstatSync, openSync, readdirSync } from "node:fs";
+import { closeSync, type Dirent, fstatSync, openSync, readdirSync, readlinkSync } from "node:fs";
 import { OpenFolder } from "../../../core/util/open-folder.ts";
 import { nullIfMissing, READ_ENTRY } from "../../../files/workspace/workspace-path.ts";
-import { pathDefect } from "./archive-format.ts";
+import { isGitSetting, pathDefect } from "./archive-format.ts";
 import { readPieces } from "./file-pieces.ts";
 
 /** Folders that tools fill again, and whose content depends on the machine. */
@@ -12,6 +12,7 @@ const UNREADABLE = "The file cannot be read.";
 /** Receiver of the files of a workspace. Paths are relative to the workspace. */
 export interface WorkspaceVisitor {
   file(path: string, pieces: Iterable<Buffer>, isExecutable: boolean): void;
+  link(path: string, target: string): void;
   leftOut(path: string, reason: string): void;
 }
 
@@ -24,7 +25,7 @@ export interface WorkspaceOptions {
 }
 
 /**
- * Visits the regular files of a workspace in a fixed order. Follows no link, even if an agent changes the workspace meanwhile.
+ * Visits the regular files and links of a workspace in a fixed order. Follows no link, even if an agent changes the workspace meanwhile.
  *
  * @returns the folders that contain nothing that was visited
  */
@@ -45,6 +46,7 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
   };
   const visitChild = (folder: OpenFolder, path: string, child: Dirent): boolean => {
     if (child.isDirectory() && (CACHES.has(child.name) || options.skipped.has(path))) return false;
+    if (!child.isDirectory() && isGitSetting(path)) return false;
     const defect = pathDefect(options.prefix + path) ?? (child.isDirectory() ? null : visitFile(folder, path, child));
     if (defect !== null) visitor.leftOut(path, defect);
     else if (child.isDirectory()) visitFolder(() => folder.childSync(child.name), path);
@@ -52,7 +54,13 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
   };
   /** Returns why the file was left out; null if it was not. */
   const visitFile = (folder: OpenFolder, path: string, child: Dirent): string | null => {
-    if (!child.isFile()) return "Links and special files are not exported.";
+    if (child.isSymbolicLink()) {
+      const target = unlessMissing(() => readlinkSync(folder.entry(child.name)));
+      if (target === null || target.includes("\ufffd")) return UNREADABLE;
+      visitor.link(path, target);
+      return null;
+    }
+    if (!child.isFile()) return "Special files are not exported.";
     const file = unlessMissing(() => openSync(folder.entry(child.name), READ_ENTRY));
     if (file === null) return UNREADABLE;
     try {
