@@ -2676,7 +2676,7 @@ export interface SessionsOperations<Call> {
    */
   readonly export: (input: SessionsExportInput, call: Call) => Promise<SessionsExportResult>;
 
-  /** Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`. */
+  /** Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`. A repository gets HEAD, branch, index and files of the newest checkpoint up to that event. */
   readonly fork: (input: SessionsForkInput, call: Call) => Promise<SessionsForkResult>;
 }
 

@@ -9,8 +9,8 @@ import type { Storage } from "../core/storage/storage.ts";
 import { BaselinePack } from "../files/workspace/baseline-pack.ts";
 import { copyBaseline, executableMode } from "../files/workspace/copy-baseline.ts";
 import { keptFileHashes, relinkKeptFiles } from "../files/workspace/kept-files.ts";
-import { copyToWorkspace, removeFromWorkspace } from "../files/workspace/workspace.ts";
-import { nullIfMissing, nullIfOutside } from "../files/workspace/workspace-path.ts";
+import { copyToWorkspace, removeFromWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../files/workspace/workspace.ts";
+import { nullIfMissing, nullIfOutside, openInside } from "../files/workspace/workspace-path.ts";
 import { MemoryFile } from "./agent/memory-file.ts";
 import { copyTranscripts } from "./agent/transcript-files.ts";
 import { creationEntry } from "./audited-session.ts";
@@ -30,6 +30,7 @@ import type { SessionRuntime } from "./session-runtime.ts";
 import { setSessionFields } from "./session-store.ts";
 import type { SessionsService } from "./sessions-service.ts";
 import type { ReadTurn } from "./state/open-turn.ts";
+import { workspaceOf } from "./workspace-of.ts";
 
 export interface SessionForkerOptions {
   storage: Storage;
@@ -41,6 +42,8 @@ export interface SessionForkerOptions {
   git: SessionGit;
 }
 
+/** Rules by which a clone ignores attachments and copied files, and the maximum size that is copied of them. */
+const [EXCLUDE, EXCLUDE_BYTES] = [".git/info/exclude", 1024 * 1024];
 const PAGE_EVENTS = 1000;
 const CHANGES_CONVERSATION: ReadonlySet<DurableEvent["type"]> = new Set(["turn_started", "session_rewound"]);
 
@@ -66,7 +69,7 @@ export class SessionForker {
     const { agentType, name: original, projectId, metadata, cwd } = source.record;
     const repository = source.record.repository === null ? null : unclonedOf(source.record.repository);
     const origin = source.record.source;
-    const sourceOf = ({ id }: SessionRecord) => origin && forkedSource(origin, id);
+    const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork);
     const storeServers = await this.#options.mcpServers.forFork(call, source.record.id);
     const credentialScope = await this.#options.scopeOf(call, agentType);
     const fork = await this.#options.directory.createFrom(
@@ -87,6 +90,7 @@ export class SessionForker {
   async #takeCheckpoint(tenantId: string, source: SessionRuntime): Promise<void> {
     const { state = "ready" } = source.record.source ?? source.record.repository ?? {};
     if (source.isBusy || state !== "ready") return;
+    if ((await statWorkspaceEntry(workspaceOf(this.#options.storage.layout, source.record), ".git")) === null) return;
     await this.#options.git.checkpoints.take(tenantId, source).catch((error: unknown) => {
       if (!(error instanceof GitError)) throw error;
     });
@@ -115,7 +119,7 @@ export class SessionForker {
     const { status, inputTokens, outputTokens, cost } = copied.totals;
     Object.assign(record, { status, inputTokens, outputTokens, cost, lastSeq: log.lastSeq });
     const left = await this.#restoreCheckpoint(tenantId, source.record, record, copied);
-    await this.#copyFiles(source.record.id, record.id, copied, (path) => left?.has(path) ?? true);
+    await this.#copyFiles(source.record, record.id, copied, (path) => left?.has(path) ?? true);
     await copyTranscripts(this.#options.storage.layout, source.record.id, record.id, copied.turnIds);
     if (copied.openTurn === null && mayReadAgentFiles(record, source.record)) await this.#offerAgentSession(source, untilSeq, record.id);
     // Files that were removed meanwhile have been skipped.
@@ -143,9 +147,13 @@ export class SessionForker {
     if (log.newest === null) return null;
     const baseline = await new BaselinePack(storage.layout, original.id).readIndex();
     const versioned = [...new Set([...baseline.keys(), ...log.files.map(({ path }) => path)])];
+    const onRestored = async () => {
+      const rules = await openInside(workspaceOf(storage.layout, original), EXCLUDE).catch(nullIfOutside);
+      if (rules !== null) await writeWorkspaceFile(storage.layout.workspace(fork.id), EXCLUDE, await rules.read(EXCLUDE_BYTES));
+    };
     try {
       return await forkRepository(
-        { git, tenantId, original, fork, checkpoints: [...log.checkpoints.keys()], newest: log.newest },
+        { git, tenantId, original, fork, checkpoints: [...log.checkpoints.keys()], newest: log.newest, onRestored },
         versioned,
       );
     } catch (error) {
@@ -154,8 +162,14 @@ export class SessionForker {
   }
 
   /** Copies all stored file versions, and gives the wanted files of the workspace their newest version. */
-  async #copyFiles(from: string, to: string, { files: versions, kept }: ForkedLog, isWanted: (path: string) => boolean): Promise<void> {
+  async #copyFiles(
+    original: SessionRecord,
+    to: string,
+    { files: versions, kept }: ForkedLog,
+    isWanted: (path: string) => boolean,
+  ): Promise<void> {
     const { layout } = this.#options.storage;
+    const [from, workspace] = [original.id, workspaceOf(layout, original)];
     const hashes = versions.flatMap(({ hash, baseline }) => (baseline === undefined ? [hash] : [hash, baseline.hash]));
     for (const hash of new Set([...hashes, ...kept])) {
       await copy(layout.blob(from, hash), layout.blob(to, hash));
@@ -167,7 +181,7 @@ export class SessionForker {
       if (change === "deleted") await removeFromWorkspace(layout.workspace(to), path, "file", "none").catch(nullIfOutside);
     for (const { path, hash, change } of wanted) {
       if (change === "deleted") continue;
-      const mode = await executableMode(layout.workspace(from), path);
+      const mode = await executableMode(workspace, path);
       await copyToWorkspace(layout.workspace(to), path, layout.blob(from, hash), mode).catch(nullIfMissing);
     }
     await copyBaseline(layout, from, to, (path) => newest.get(path), isWanted);

@@ -376,7 +376,7 @@ interface Sessions {
     @query format?: "jsonl" | "markdown" = "jsonl",
   ): Stream<"application/x-ndjson"> | Stream<"text/markdown"> | Problem;
 
-  /** Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`. */
+  /** Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`. A repository gets HEAD, branch, index and files of the newest checkpoint up to that event. */
   @post
   @route("/{sessionId}/fork")
   @permission(Permission.sessionCreate)

@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { ArchivedCheckpoints } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { OwnedElsewhereError } from "../../core/util/gateways.ts";
-import type { Checkpoint, CheckpointStore } from "../../sessions/git/checkpoints.ts";
+import type { CheckpointStore } from "../../sessions/git/checkpoints.ts";
 import { expectSuccess, Git, GitError } from "../../sessions/git/git.ts";
 import { baseOf } from "../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
+import { workspaceOf } from "../../sessions/workspace-of.ts";
 import { sessionEntries, waitingPack } from "./archive/archive-format.ts";
 import type { PackedCheckpoints } from "./archive/session-export.ts";
 import type { ReadSession } from "./archive/session-source.ts";
@@ -20,41 +20,40 @@ const CHECKPOINT_REFS = "refs/checkpoints/";
  * Takes a checkpoint of a session, and writes all of its checkpoints to a pack that borrows nothing. Returns null if the session has no
  * repository, or if that fails, which is reported.
  */
-export async function packCheckpoints(sessionId: string, run: TransferRun): Promise<PackedCheckpoints | null> {
-  const { storage, directory, checkpoints, tenantId, folder, tally, signal } = run;
+export async function packCheckpoints(record: SessionRecord, run: TransferRun): Promise<PackedCheckpoints | null> {
+  const { storage, takeCheckpoint, checkpoints, tenantId, folder, tally, signal } = run;
   const { layout } = storage;
-  if (!existsSync(layout.checkpoints(sessionId))) return null;
+  const sessionId = record.id;
+  if (!existsSync(layout.checkpoints(sessionId)) && !existsSync(join(workspaceOf(layout, record), ".git", "HEAD"))) return null;
   try {
-    const session = await directory.find(tenantId, sessionId);
-    const current = await checkpoints.take(tenantId, session, signal);
-    await session.log.whenCommitted(session.log.lastSeq);
-    const store = await checkpoints.storeOf(tenantId, session.record);
+    const { current } = await takeCheckpoint({ tenantId, sessionId }, signal);
+    const store = await checkpoints.storeOf(tenantId, record);
     const refs = await store.git.text(["for-each-ref", "--format=%(objectname)", CHECKPOINT_REFS]);
     if (refs === "") return null;
     const ids = refs.split("\n");
-    const base = await baseCommit(store, session.record, current, run);
+    const base = await baseCommit(store, record, current, run);
     const path = join(folder, `${sessionId}.pack`);
     const input = `${[...ids, ...(base === null ? [] : [base])].join("\n")}\n`;
     const pack = ["pack-objects", "--revs", "--stdout", "--delta-base-offset", "--quiet"];
     expectSuccess(await store.git.read(pack, { input, signal }, (output) => pipeline(output, createWriteStream(path))));
-    return { path, described: { ids, ...(current === null ? {} : { current: current.id }), ...(base === null ? {} : { base }) } };
+    return { path, described: { ids, ...(current === null ? {} : { current }), ...(base === null ? {} : { base }) } };
   } catch (error) {
-    if (!(error instanceof GitError || error instanceof GatewayError || error instanceof OwnedElsewhereError)) throw error;
-    const reason = error instanceof OwnedElsewhereError ? "Another gateway runs the session." : error.message;
-    tally.error({ entry: sessionEntries(sessionId).checkpoints }, `The checkpoints are not exported. ${reason}`);
+    if (!(error instanceof GitError || error instanceof GatewayError)) throw error;
+    tally.error({ entry: sessionEntries(sessionId).checkpoints }, `The checkpoints are not exported. ${error.message}`);
     return null;
   }
 }
 
 /** Returns the commit with which the changes of a session are compared; null if there is none. */
-async function baseCommit(store: CheckpointStore, record: SessionRecord, current: Checkpoint | null, run: TransferRun) {
+async function baseCommit(store: CheckpointStore, record: SessionRecord, current: string | null, run: TransferRun) {
   const base = baseOf(run.storage.layout, run.tenantId, record);
   const commitOf = async (git: Git, args: readonly string[]) => (await git.run(args)).output.toString().trim() || null;
   const resolve = (git: Git, ref: string) => commitOf(git, ["rev-parse", "--verify", "--quiet", `${ref}^{commit}`]);
-  if (base !== null && current?.head && existsSync(base.mirror)) {
+  const head = current === null ? null : (await store.read(current))?.head;
+  if (base !== null && head && existsSync(base.mirror)) {
     const mirror = Git.outside(base.mirror);
     const tip = (await resolve(mirror, `refs/heads/${base.ref}`)) ?? (await resolve(mirror, `refs/tags/${base.ref}`));
-    const common = tip === null ? null : await commitOf(store.git, ["merge-base", tip, current.head]);
+    const common = tip === null ? null : await commitOf(store.git, ["merge-base", tip, head]);
     if (common !== null) return common;
   }
   return resolve(store.git, "refs/base");
@@ -73,7 +72,12 @@ export async function withOwnSource(session: ReadSession, { storage, tenantId, t
 }
 
 /** Fills the store of an imported session whose folder is in place, and restores its repository. Reports a bad pack. */
-export async function unpackCheckpoints(record: SessionRecord, { ids, current, base }: ArchivedCheckpoints, entry: string, run: TransferRun) {
+export async function unpackCheckpoints(
+  record: SessionRecord,
+  { ids, current, base }: ArchivedCheckpoints,
+  entry: string,
+  run: TransferRun,
+) {
   const { storage, checkpoints, tenantId, tally, signal } = run;
   const path = waitingPack(storage.layout, record.id);
   // The thread has reported why the entry is missing.

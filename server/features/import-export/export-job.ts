@@ -96,9 +96,9 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
     await directory.recovery.complete(tenantId, live);
     const ids = batch.map(({ id }) => id);
     const packs = new Map<string, PackedCheckpoints>();
-    for (const id of ids) {
-      const packed = await packCheckpoints(id, context);
-      if (packed !== null) packs.set(id, packed);
+    for (const record of await readSessions(storage, tenantId, ids)) {
+      const packed = await packCheckpoints(record, context);
+      if (packed !== null) packs.set(record.id, packed);
     }
     await Promise.all(ids.map((id) => storage.applyWal({ sessionId: id }).catch(unlessCorrupt)));
     const added = await thread("addSessions", await readSessions(storage, tenantId, ids), packs);

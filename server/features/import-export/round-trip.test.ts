@@ -1,4 +1,4 @@
-import { chmod, mkdir, readdir, readFile, rm, stat, symlink, writeFile } from "node:fs/promises";
+import { chmod, mkdir, readdir, readFile, readlink, rm, stat, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
@@ -72,7 +72,7 @@ test("a tenant moves to another gateway with everything, where its export has th
   const first = await ada.export();
   const all = { sessions: "2 done", projects: "1 done", files: "2 done", skills: "1 done", settings: "4 done", roles: "1 done" };
   expect(countsOf(first)).toEqual({ ...all, rooms: "1 done", automations: "1 done" });
-  expect(first.problems).toEqual([`warning sessions/${coding}/workspace/link Links and special files are not exported.`]);
+  expect(first.problems).toEqual([]);
   expect(first.file?.hash).toBe(sha256(first.archive));
   const entries = await entriesOf(first.archive);
   expect(Object.keys(entries).at(-1)).toBe("manifest.json");
@@ -119,6 +119,7 @@ test("a tenant moves to another gateway with everything, where its export has th
   expect(await there.ada.items("automations")).toMatchObject([{ id, state: "active", nextRunAt }]);
   expect(await readFile(workspaceOf(there.gateway, coding, "data.bin"))).toEqual(BINARY);
   expect((await stat(workspaceOf(there.gateway, coding, "src/größe.sh"))).mode & 0o100).toBe(0o100);
+  expect(await readlink(workspaceOf(there.gateway, coding, "link"))).toBe(await readlink(file("link")));
   expect(await readdir(workspaceOf(there.gateway, coding, ".git"))).toEqual(["refs"]);
   const version = { type: "file_at_iteration", sessionId: coding, path: "src/größe.sh", iteration: 1 };
   expect(await there.socket.ask(version)).toMatchObject({ content: "one" });

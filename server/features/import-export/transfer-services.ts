@@ -9,6 +9,7 @@ import type { MemberDirectory } from "../../identity/people/members/member-direc
 import type { RoleStore } from "../../identity/people/roles/role-store.ts";
 import type { Checkpoints } from "../../sessions/git/checkpoints.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import type { SessionOperation } from "../../sessions/owners/owner-calls.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { Automations } from "../automations/automations.ts";
 import type { RoomTransfer } from "../rooms/room-transfer.ts";
@@ -26,7 +27,9 @@ export interface TransferServices {
   readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage">;
   readonly catalogue: Pick<AgentCatalogue, "check" | "defaultType" | "pricing">;
   readonly directory: Pick<SessionDirectory, "find" | "openTenant" | "recovery">;
-  readonly checkpoints: Pick<Checkpoints, "storeOf" | "take" | "restore">;
+  readonly checkpoints: Pick<Checkpoints, "storeOf" | "restore">;
+  /** Takes a checkpoint on the gateway that owns a session. Its ID is null if the workspace is no repository. */
+  readonly takeCheckpoint: SessionOperation<object, { current: string | null }>;
   readonly broadcaster: Pick<Broadcaster, "announceEverywhere">;
   readonly configStore: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
   readonly members: Pick<MemberDirectory, "current" | "list">;

@@ -1,5 +1,7 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { People } from "../../identity/people/people-module.ts";
+import { GitError } from "../../sessions/git/git.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Automations } from "../automations/automations.ts";
 import type { RoomDirectory } from "../rooms/room-directory.ts";
@@ -14,7 +16,7 @@ import { ExportsOperations, ImportsOperations } from "./transfers-operations.ts"
 /** @param sharedStore loads the store of the cluster's sessions; null without a cluster */
 export function transfersModule(
   { storage, gateways, now }: ModuleContext,
-  { uploads, directory, broadcaster, catalogue, git }: SessionParts,
+  { uploads, directory, broadcaster, catalogue, git, owners }: SessionParts,
   { members, roles }: People,
   { configStore }: Settings,
   { automations }: { automations: Automations },
@@ -30,6 +32,13 @@ export function transfersModule(
     catalogue,
     directory,
     checkpoints: git.checkpoints,
+    takeCheckpoint: owners.define("exports.checkpoint", async (session, { tenantId }, signal) => {
+      const checkpoint = await git.checkpoints.take(tenantId, session, signal).catch((error: unknown) => {
+        throw error instanceof GitError ? new GatewayError("CONFLICT", error.message) : error;
+      });
+      await session.log.whenCommitted(session.log.lastSeq);
+      return { current: checkpoint?.id ?? null };
+    }),
     broadcaster,
     configStore,
     members,

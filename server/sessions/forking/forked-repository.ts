@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { SessionSource } from "../../../generated/gateway/types.ts";
 import type { CheckpointStore } from "../git/checkpoints.ts";
 import { expectSuccess, Git } from "../git/git.ts";
+import { sessionBranch } from "../git/session-branch.ts";
 import type { SessionGit } from "../git/session-git.ts";
 import type { SessionRecord } from "../session-record.ts";
 import type { NewestCheckpoint } from "./forked-log.ts";
@@ -18,12 +19,13 @@ export interface RepositoryFork {
   /** IDs of all checkpoints that the fork's log names. */
   readonly checkpoints: readonly string[];
   readonly newest: NewestCheckpoint;
+  /** Called when the repository exists, before git is asked which files it ignores. */
+  readonly onRestored: () => Promise<void>;
 }
 
 /** Returns the source of a fork, which has its own branch and repeats the set-up. Pure. */
-export function forkedSource({ repositoryId, kind, name, ref, branch, includeUncommitted }: SessionSource, forkId: string): SessionSource {
-  const own = `${branch.replace(/[0-9a-f]+$/, "")}${forkId.slice(0, 8)}`;
-  return { repositoryId, kind, name, ref, branch: own, includeUncommitted, state: "cloning" };
+export function forkedSource({ repositoryId, kind, name, ref, includeUncommitted }: SessionSource, fork: SessionRecord): SessionSource {
+  return { repositoryId, kind, name, ref, branch: sessionBranch(fork.name, fork.id), includeUncommitted, state: "cloning" };
 }
 
 /**
@@ -41,6 +43,7 @@ export async function forkRepository(options: RepositoryFork, versioned: readonl
   const to = await git.checkpoints.storeOf(tenantId, fork);
   await copyStore(from, to, options.checkpoints);
   await git.checkpoints.restore(tenantId, fork, newest.id);
+  await options.onRestored();
   const restored = new Set((await to.git.text(["ls-tree", "-r", "-z", "--name-only", checkpoint.tree])).split("\0"));
   const isSkipped = (path: string) => newest.skipped.some((skipped) => path === skipped || path.startsWith(`${skipped}/`));
   const wanted = new Set(versioned.filter((path) => newest.changed.has(path) || isSkipped(path)));

@@ -2343,7 +2343,7 @@ export class SessionsRest {
   }
 
   /**
-   * Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`.
+   * Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`. A repository gets HEAD, branch, index and files of the newest checkpoint up to that event.
    *
    * Requires `session:create`. `POST /api/v1/sessions/{sessionId}/fork`.
    */

@@ -25,7 +25,8 @@ const REPORTED: ReadonlySet<string> = new Set([listEntry("members"), listEntry("
 /** Packs of checkpoints. Their bytes depend on how git has stored the objects; the IDs in `session.json` identify their content. */
 const PACK = /^sessions\/[^/]+\/checkpoints\.pack$/;
 /** Files by which a repository runs programs, or reads other folders. */
-const GIT_SETTINGS = /(^|\/)\.git(\/(modules\/.+\/|worktrees\/[^/]+\/)?(config|config\.worktree|commondir|hooks\/.*|objects\/info\/(http-)?alternates))?$/i;
+const GIT_SETTINGS =
+  /(^|\/)\.git(\/(modules\/.+\/|worktrees\/[^/]+\/)?(config|config\.worktree|commondir|hooks\/.*|objects\/info\/(http-)?alternates))?$/i;
 
 /** Whether a file of a workspace configures git. Archives do not carry these. */
 export function isGitSetting(path: string): boolean {

@@ -2,7 +2,15 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { logHead, serializeDurable } from "../../../../generated/gateway/serializers.ts";
-import type { ArchivedBaselineFile, ArchivedCheckpoints, ArchivedLink, ArchivedSession, DurableEvent, SessionRepository, SessionSource } from "../../../../generated/gateway/types.ts";
+import type {
+  ArchivedBaselineFile,
+  ArchivedCheckpoints,
+  ArchivedLink,
+  ArchivedSession,
+  DurableEvent,
+  SessionRepository,
+  SessionSource,
+} from "../../../../generated/gateway/types.ts";
 import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
 import { isHash } from "../../../core/storage/content-hash.ts";
 import type { Layout } from "../../../core/storage/layout.ts";

@@ -125,7 +125,11 @@ class SessionImport {
     }
   }
 
-  async #extractFiles(id: string, { emptyFolders, baseline, links = [], checkpoints }: ArchivedSession, names: readonly string[]): Promise<void> {
+  async #extractFiles(
+    id: string,
+    { emptyFolders, baseline, links = [], checkpoints }: ArchivedSession,
+    names: readonly string[],
+  ): Promise<void> {
     const { staging, tally } = this.#context;
     const attempt = async (entry: string, run: () => Promise<unknown>) => {
       try {
@@ -139,7 +143,8 @@ class SessionImport {
     // A checkpoint creates the repository.
     const isTaken = (path: string) => !isGitSetting(path) && (checkpoints?.current === undefined || !/^\.git\//i.test(path));
     for (const name of names) {
-      if (!name.startsWith(workspace) || isTaken(name.slice(workspace.length))) await attempt(name, () => this.#extract(id, name, checkpoints !== undefined));
+      if (!name.startsWith(workspace) || isTaken(name.slice(workspace.length)))
+        await attempt(name, () => this.#extract(id, name, checkpoints !== undefined));
       else if (!name.endsWith(".sample")) tally.warn({ entry: name }, "Settings and hooks of git are not imported.");
     }
     if (checkpoints !== undefined && !names.includes(this.#names.checkpoints)) {

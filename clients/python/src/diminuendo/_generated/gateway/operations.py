@@ -1365,7 +1365,7 @@ class SessionsOperations:
         seq: Optional[int] = None,
         name: Optional[SessionName] = None,
     ) -> Versioned[Session]:
-        """Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`.
+        """Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`. A repository gets HEAD, branch, index and files of the newest checkpoint up to that event.
 
         `POST /api/v1/sessions/{sessionId}/fork`. Requires `session:create`.
 
