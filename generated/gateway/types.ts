@@ -732,7 +732,7 @@ export interface ApprovalStep {
 export interface Archive {
   /** The entry `manifest.json`. */
   manifest: ArchiveManifest;
-  /** The entries `sessions/{id}/session.json`. Beside each are `workspace/{path}`, `versions/{hash}` and `baseline`. */
+  /** The entries `sessions/{id}/session.json`. Beside each are `workspace/{path}`, `versions/{hash}`, `baseline` and `checkpoints.pack`. */
   sessions?: ArchivedSession[];
   /** The lines of the entries `sessions/{id}/events.jsonl`. */
   events?: DurableEvent[];
@@ -818,6 +818,16 @@ export interface ArchivedBaselineFile {
   offset: Count | null;
 }
 
+/** The checkpoints of a session. Their pack of git objects is self-contained. */
+export interface ArchivedCheckpoints {
+  /** IDs of all checkpoints. */
+  ids: GitObjectId[];
+  /** Checkpoint that an import restores. Absent if the workspace is no repository any more. */
+  current?: GitObjectId;
+  /** Commit with which the changes of the session are compared. */
+  base?: GitObjectId;
+}
+
 /** A credential of an exported tenant. */
 export interface ArchivedCredential {
   name: CredentialName;
@@ -835,6 +845,14 @@ export interface ArchivedFile {
   createdBy: UserId;
   /** Time of the upload. */
   createdAt: Instant;
+}
+
+/** A symbolic link of a workspace. */
+export interface ArchivedLink {
+  /** Path in the workspace. */
+  path: string;
+  /** Content of the link. */
+  target: string;
 }
 
 /** A member of an exported tenant. */
@@ -892,6 +910,12 @@ export interface ArchivedSession {
   cwd?: string;
   /** Repository in the workspace. */
   repository?: SessionRepository;
+  /** Registered repository that the session began with. An import keeps it only if the tenant has that repository. */
+  source?: SessionSource;
+  /** Contents of the entry `checkpoints.pack`. If one of them is `current`, the workspace has no entries below `.git`. */
+  checkpoints?: ArchivedCheckpoints;
+  /** Symbolic links of the workspace. Absent if there are none. */
+  links?: ArchivedLink[];
   /** User who created the session. */
   createdBy: UserId;
   /** Creation time. */

@@ -99,7 +99,7 @@ const OPERATIONS: Record<string, (workspace: string, base: string, round: number
     visitWorkspace(
       workspace,
       { skipped: new Set(), prefix: "", maxFileBytes: 100 },
-      { file: (path, pieces) => read.push(path, [...pieces].join("")), leftOut: () => undefined },
+      { file: (path, pieces) => read.push(path, [...pieces].join("")), link: () => undefined, leftOut: () => undefined },
     );
     return read;
   },
