@@ -1,11 +1,13 @@
 import { execSync } from "node:child_process";
 import { once } from "node:events";
+import { appendFileSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { createInterface } from "node:readline";
 
 /*
  * An agent of the Agent Client Protocol that measures from where it runs, and answers with the time in ms. Prompts: `files` works on files
- * in the workspace; `token` asks the model of `OPENAI_BASE_URL`. It imports no package, so that it starts quickly.
+ * in the workspace; `edit` changes five files; `token` asks the model of `OPENAI_BASE_URL`. It imports no package, so that it starts
+ * quickly.
  */
 
 const FILES = `mkdir work && cd work && for i in $(seq 2000); do echo "line $i" >$i; done && grep -r 77 . && cp -r . ../copy && cd .. && rm -r work copy`;
@@ -28,6 +30,7 @@ async function measure(prompt: string): Promise<number> {
   if (prompt === "token") return firstToken();
   const began = performance.now();
   if (prompt === "files") execSync(FILES);
+  if (prompt === "edit") for (let file = 0; file < 5; file++) appendFileSync(`src/0/${file}.txt`, `${began}\n`);
   return performance.now() - began;
 }
 
