@@ -6,6 +6,7 @@ import { Conversation } from "./conversation.ts";
 import { defaultAgent } from "./default-agent.ts";
 import { failureOf } from "./failure.ts";
 import { heading } from "./listings.ts";
+import { withLocalGateway } from "./local-gateway.ts";
 import { connectionOf } from "./logins.ts";
 import { readMcpConfig } from "./mcp-config.ts";
 import { type ChatOptions, readOptions } from "./options.ts";
@@ -42,7 +43,7 @@ async function main(): Promise<number> {
 
 async function optionsOrUsage(): Promise<ChatOptions | number> {
   try {
-    const options = readOptions(process.argv.slice(2), process.env);
+    const options = readOptions(process.argv.slice(2), withLocalGateway(process.env));
     if (options !== null) return options;
     const { helpOf } = await import("./help.ts");
     process.stdout.write(helpOf("chat", process.stdout.columns));

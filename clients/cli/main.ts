@@ -4,6 +4,7 @@ import { type CommandLine, readCommandLine } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import { helpHint, helpOf, helpOfAll } from "./help.ts";
+import { userDataFolder, withLocalGateway, workingTreeOf } from "./local-gateway.ts";
 import { endAfter, printResult } from "./output.ts";
 
 const HELP_WORDS: readonly string[] = ["--help", "-h", "help"];
@@ -12,6 +13,12 @@ const HELP_WORDS: readonly string[] = ["--help", "-h", "help"];
 export const next = await main(process.argv.slice(2));
 
 async function main(args: readonly string[]): Promise<string | null> {
+  const repository = args.length === 0 && process.stdin.isTTY && process.stdout.isTTY ? workingTreeOf(process.cwd()) : null;
+  if (repository !== null) {
+    process.chdir(repository);
+    process.env["DATA_DIR"] = userDataFolder(process.env);
+    return "server/app/commands/open/main";
+  }
   const command = COMMANDS.find(({ name }) => name.split(" ").every((word, index) => word === args[index]));
   // The gateway continues without its output.
   if (command?.name !== "start") process.stdout.on("error", endAfter);
@@ -38,7 +45,7 @@ async function main(args: readonly string[]): Promise<string | null> {
 }
 
 async function run(command: Command, line: CommandLine): Promise<ExitCode> {
-  const gateway = gatewayOf(line.options, process.env);
+  const gateway = gatewayOf(line.options, withLocalGateway(process.env));
   const usesGateway = "url" in command.options;
   if (usesGateway) checkUrl(gateway.url);
   try {

@@ -1,17 +1,33 @@
 import { randomUUID } from "node:crypto";
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { replaceFile } from "../core/util/replace-file.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 
-/** Name of the file in the data folder that has the ID of the gateway's process, and an ID of its start. */
+/** Name of the file in the data folder that has the ID of the gateway's process, an ID of its start, its URL and its version. */
 const FILE = "process";
 /** Name of the file that says why the gateway has rejected a restart. */
 const REJECTION = "restart-rejected";
 
 /** Records this process for commands on the same host. Call it once the process handles signals. */
-export function recordProcess(dataDir: string): Promise<void> {
-  return writeFile(join(dataDir, FILE), `${process.pid} ${randomUUID()}\n`);
+export function recordProcess(dataDir: string, { url, version }: RecordedGateway): Promise<void> {
+  return replaceFile(join(dataDir, FILE), `${process.pid} ${randomUUID()} ${url} ${version}\n`);
+}
+
+export interface RecordedGateway {
+  readonly url: string;
+  readonly version: string;
+}
+
+/** Returns the gateway that started last on a data folder; null if there is none. */
+export async function readGateway(dataDir: string): Promise<RecordedGateway | null> {
+  const [, , url, version] = (await readProcess(dataDir))?.split(/\s/) ?? [];
+  return url && version ? { url, version } : null;
+}
+
+/** Removes the record of a gateway that has exited. */
+export function forgetProcess(dataDir: string): Promise<void> {
+  return rm(join(dataDir, FILE), { force: true });
 }
 
 /** Returns the record of the gateway that started last on a data folder; null if there is none. */

@@ -72,13 +72,14 @@ export async function main({ config, listener }: Bootstrap): Promise<void> {
     log,
   }).catch(startupFailed);
   endOnSignals(app, config.dataDir, log);
-  await recordProcess(config.dataDir).catch((error: unknown) => log.warn({ error }, "recording the process failed"));
   const { address, port } = app.address;
   const host = address.includes(":") ? `[${address}]` : address;
+  const url = `http://${host}:${port}`;
+  await recordProcess(config.dataDir, { url, version }).catch((error: unknown) => log.warn({ error }, "recording the process failed"));
   const mode = config.devMode ? ' (dev mode: everyone is the owner of tenant "dev")' : "";
   // The gateway keeps running when the reader of its log is gone, as after a crash of journald.
   process.stdout.on("error", () => undefined);
-  process.stdout.write(`Diminuendo listens on http://${host}:${port}${mode}\n`);
+  process.stdout.write(`Diminuendo listens on ${url}${mode}\n`);
   if (app.notice !== null) process.stdout.write(`${app.notice}\n`);
   if (config.ollamaUrl !== null) void addOllama(config.ollamaUrl, catalogue, log);
 }

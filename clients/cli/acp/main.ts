@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { UsageError } from "../arguments.ts";
+import { withLocalGateway } from "../local-gateway.ts";
 import { acpAddress } from "./address.ts";
 import { type BridgeSettings, readSettings } from "./options.ts";
 import { StdioBridge } from "./stdio-bridge.ts";
@@ -17,7 +18,7 @@ async function main(): Promise<void> {
 
 async function settingsOrUsage(): Promise<(BridgeSettings & { address: ReturnType<typeof acpAddress> }) | null> {
   try {
-    const settings = readSettings(process.argv.slice(2), process.env);
+    const settings = readSettings(process.argv.slice(2), withLocalGateway(process.env));
     if (settings === null) {
       const { helpOf } = await import("../help.ts");
       process.stdout.write(helpOf("acp", process.stdout.columns));

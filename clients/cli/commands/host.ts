@@ -1,5 +1,6 @@
 import { HELP_OPTION } from "../arguments.ts";
 import { command } from "../command.ts";
+import { userDataFolder } from "../local-gateway.ts";
 import { DATA_DIR_OPTION, HOST_OPTIONS, JSON_OPTION } from "../shared-options.ts";
 
 export const COMMANDS = [
@@ -18,6 +19,18 @@ export const COMMANDS = [
     details: `Run it on the gateway's host, as the gateway's user. The gateway starts with the installed version, which may be a newer one.`,
     options: HOST_OPTIONS,
     program: () => "server/app/commands/restart/main",
+  }),
+  command({
+    name: "stop",
+    about: "stop the gateway that diminuendo has started in a repository",
+    example: "diminuendo stop",
+    details:
+      "Without arguments, in a terminal and in a git repository, diminuendo starts a gateway and opens the repository in the browser.",
+    options: { ...JSON_OPTION, ...HELP_OPTION },
+    program() {
+      process.env["DATA_DIR"] = userDataFolder(process.env);
+      return "server/app/commands/stop/main";
+    },
   }),
   command({
     name: "agent-host",

@@ -1,0 +1,41 @@
+import { execFile } from "node:child_process";
+import { mkdir, mkdtemp, readdir, realpath, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { expect, onTestFinished, test } from "vitest";
+
+const COMMAND = fileURLToPath(new URL("../diminuendo.js", import.meta.url));
+const run = promisify(execFile);
+
+test.runIf(process.platform === "linux")(
+  "two commands in terminals share one gateway and one registration, and leave the repository as it is",
+  async () => {
+    const home = await realpath(await mkdtemp(join(tmpdir(), "open-")));
+    const [project, bin] = [join(home, "my project"), join(home, "bin")];
+    for (const folder of [join(project, "src"), bin]) await mkdir(folder, { recursive: true });
+    await writeFile(join(bin, "gemini"), "#!/bin/sh\n", { mode: 0o755 });
+    await run("git", ["init", "-q", project]);
+    const PATH = `${bin}:${dirname(process.execPath)}:/usr/bin:/bin`;
+    const env = { PATH, HOME: home, COMMAND, DIMINUENDO_PORT: "0", DATABASE_URL: "of the project", NODE_ENV: "production" };
+    const diminuendo = async (...args: string[]) => (await run(process.execPath, [COMMAND, ...args], { cwd: project, env })).stdout;
+    onTestFinished(async () => {
+      await diminuendo("stop");
+      await rm(home, { recursive: true, force: true, maxRetries: 5 });
+    });
+    const inTerminal = async (cwd: string) => (await run("script", ["-qc", 'node "$COMMAND"', "/dev/null"], { cwd, env })).stdout;
+
+    const outputs = await Promise.all([inTerminal(project), inTerminal(join(project, "src"))]);
+
+    expect(outputs.filter((output) => output.includes("Started a gateway"))).toHaveLength(1);
+    expect(await diminuendo("agents")).toContain("gemini");
+    expect((await readdir(project)).sort()).toEqual([".git", "src"]);
+    await expect(diminuendo()).rejects.toMatchObject({ code: 2 });
+    expect(await diminuendo("stop")).toContain("has stopped");
+    const [first, second] = outputs.map((output) => /Open (\S+)/.exec(output)?.[1]);
+    expect(first, outputs.join("")).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?repository=/);
+    expect(second).toBe(first);
+  },
+  120_000,
+);

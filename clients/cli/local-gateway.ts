@@ -1,0 +1,33 @@
+import { existsSync, readFileSync } from "node:fs";
+import { homedir } from "node:os";
+import { dirname, isAbsolute, join } from "node:path";
+
+type Env = Readonly<Record<string, string | undefined>>;
+
+/** Returns the data folder of the gateway that `diminuendo` starts in a repository. */
+export function userDataFolder(env: Env, platform: NodeJS.Platform = process.platform): string {
+  const { XDG_DATA_HOME: xdg = "", LOCALAPPDATA: local } = env;
+  const home = env["HOME"] || homedir();
+  if (isAbsolute(xdg)) return join(xdg, "diminuendo");
+  if (platform === "win32") return join(local || join(home, "AppData", "Local"), "diminuendo");
+  return join(home, platform === "darwin" ? "Library/Application Support" : ".local/share", "diminuendo");
+}
+
+/** Returns the environment with the URL of that gateway, if it runs and the environment names no other. */
+export function withLocalGateway(env: Env): Env {
+  if (env["DIMINUENDO_URL"]) return env;
+  try {
+    const [pid, , url] = readFileSync(join(userDataFolder(env), "process"), "utf8").split(/\s/);
+    // Throws if the process has exited.
+    process.kill(Number(pid), 0);
+    return url ? { ...env, DIMINUENDO_URL: url } : env;
+  } catch {
+    return env;
+  }
+}
+
+/** Returns the top folder of the git working tree that contains a folder; null if there is none. */
+export function workingTreeOf(folder: string): string | null {
+  if (existsSync(join(folder, ".git"))) return folder;
+  return dirname(folder) === folder ? null : workingTreeOf(dirname(folder));
+}

@@ -1,0 +1,67 @@
+import { join } from "node:path";
+import type { Agent, Repository } from "../../../../generated/gateway/types.ts";
+import { ownVersion } from "../../../core/util/own-version.ts";
+import { isWithin } from "../../../files/workspace/workspace-path.ts";
+import { EXIT_FAILURE } from "../../bootstrap.ts";
+import { CommandFailure, explain } from "../operator/command-failure.ts";
+import { openBrowser } from "./browser.ts";
+import { ensureGateway } from "./local-gateway.ts";
+
+const REQUEST_MS = 60_000;
+
+// `diminuendo` has changed to the top folder of the repository, and has set DATA_DIR.
+try {
+  await openRepository(process.cwd(), process.env["DATA_DIR"] ?? "");
+} catch (error) {
+  process.stderr.write(`${explain(error)}\n`);
+  process.exitCode = EXIT_FAILURE;
+}
+
+async function openRepository(folder: string, dataDir: string): Promise<void> {
+  if (isWithin(folder, dataDir)) {
+    throw new CommandFailure(`The repository ${folder} contains the data folder. Run the command in a project, or set XDG_DATA_HOME.`);
+  }
+  const { url, version, isNew } = await ensureGateway(dataDir);
+  print(`${isNew ? "Started a gateway" : "A gateway runs"} at ${url}, with its data in ${dataDir}. Stop it with: diminuendo stop`);
+  if (version !== ownVersion()) print(`It has version ${version}. To use ${ownVersion()}, stop it and run diminuendo again.`);
+  const agents = await listAll<Agent>(`${url}/api/v1/agents`);
+  if (agents.every(({ runtime }) => runtime === "demo")) {
+    print(
+      "Only demo agents were found. Install Claude Code, Codex, Gemini CLI or OpenCode, set ANTHROPIC_API_KEY or OPENAI_API_KEY, or " +
+        `write ${join(dataDir, "agents.json")}. Then stop the gateway and run diminuendo again.`,
+    );
+  }
+  const page = `${url}/?repository=${(await register(`${url}/api/v1/repositories`, folder)).id}`;
+  print(`Open ${page}`);
+  openBrowser(page, process.env);
+}
+
+async function register(url: string, location: string): Promise<Repository> {
+  try {
+    const body = JSON.stringify({ kind: "folder", location });
+    return await request<Repository>(url, { method: "POST", headers: { "content-type": "application/json" }, body });
+  } catch (error) {
+    const known = (await listAll<Repository>(url).catch(() => [])).find((repository) => repository.location === location);
+    if (known === undefined) throw error;
+    return known;
+  }
+}
+
+async function listAll<Item>(url: string, cursor?: string): Promise<Item[]> {
+  const query = cursor === undefined ? "" : `?${new URLSearchParams({ cursor })}`;
+  const { items, nextCursor } = await request<{ items: Item[]; nextCursor?: string | null }>(url + query);
+  return nextCursor ? [...items, ...(await listAll<Item>(url, nextCursor))] : items;
+}
+
+async function request<Body>(url: string, init: RequestInit = {}): Promise<Body> {
+  const response = await fetch(url, { ...init, signal: AbortSignal.timeout(REQUEST_MS) }).catch(() => {
+    throw new CommandFailure("The gateway does not answer. Run diminuendo stop, and try again.");
+  });
+  const body = (await response.json()) as Body & { detail?: string };
+  if (!response.ok) throw new CommandFailure(body.detail ?? `The gateway has answered with status ${response.status}.`);
+  return body;
+}
+
+function print(line: string): void {
+  process.stdout.write(`${line}\n`);
+}

@@ -1,0 +1,22 @@
+import { isFolderLocked } from "../../../core/storage/folder-lock.ts";
+import { EXIT_FAILURE } from "../../bootstrap.ts";
+import { readProcess } from "../../gateway-process.ts";
+import { waitFor } from "../open/local-gateway.ts";
+import { explain } from "../operator/command-failure.ts";
+import { signalGateway } from "../operator/signal-gateway.ts";
+
+// `diminuendo` has checked the arguments, and has set DATA_DIR.
+try {
+  const dataDir = process.env["DATA_DIR"] ?? "";
+  const record = await readProcess(dataDir);
+  const isRunning = record !== null && isFolderLocked(dataDir);
+  if (isRunning) {
+    signalGateway(dataDir, record, "SIGTERM");
+    await waitFor(async () => (isFolderLocked(dataDir) ? null : true), "The gateway has not stopped. See its log.");
+  }
+  const text = isRunning ? "The gateway has stopped." : `No gateway runs on ${dataDir}.`;
+  process.stdout.write(`${process.argv.includes("--json") ? JSON.stringify({ stopped: isRunning }) : text}\n`);
+} catch (error) {
+  process.stderr.write(`${explain(error)}\n`);
+  process.exitCode = EXIT_FAILURE;
+}
