@@ -28,6 +28,15 @@ export const ABILITY_CHECKS: Checks = {
     assert(isLoaded(later) || !isLoaded(first), "The agent's session of the fork was lost with the original.");
   },
 
+  async "it works in the project of an editor, which outlives the session"(_, rig) {
+    const session = await rig.createSessionInPlace();
+    await writeFile(session.path("mine.txt"), "papaya");
+    const turn = await session.run([{ run: "tr a-z A-Z < mine.txt | tee copy.txt" }]);
+    assert(wasSent(turn, "PAPAYA"), "The agent does not see the project.");
+    await deleteWithCopies(session, rig);
+    assert.deepEqual((await readdir(session.workspace)).sort(), ["copy.txt", "mine.txt"]);
+  },
+
   async "a fork knows no later turn"(session, rig) {
     await session.run([], { text: "Remember MANGO" });
     const fork = await rig.fork(session);

@@ -1,6 +1,8 @@
-import { mkdir, writeFile } from "node:fs/promises";
+import { once } from "node:events";
+import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { folderIdOf } from "../../../clients/cli/acp/folder-id.ts";
 import { type AgentSettings, DiminuendoClient, RestClient, type SettingValues } from "../../../clients/typescript/src/index.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { REVEAL_PROGRAM } from "../../../server/agents/mcp/testing/reveal-server.ts";
@@ -96,6 +98,34 @@ export class Rig {
     await mkdir(session.workspace, { recursive: true });
     if (this.#setup.askingMode !== undefined) await this.client.setMode({ sessionId: id, modeId: this.#setup.askingMode });
     return session;
+  }
+
+  /** Creates a session as an editor does, for a new folder beside the gateway's data. */
+  async createSessionInPlace(): Promise<ScriptedSession> {
+    const cwd = await mkdtemp(join(dirname(this.gateway.dataDir), "project-"));
+    const socket = new WebSocket(new URL("/acp", this.gateway.url.replace(/^http/, "ws")));
+    await once(socket, "open");
+    const call = (method: string, params: object) =>
+      new Promise<{ sessionId: string }>((resolve, reject) => {
+        socket.addEventListener("message", ({ data }) => {
+          const { id, result, error } = JSON.parse(data);
+          if (id === method && error !== undefined) reject(new Error(error.message));
+          else if (id === method) resolve(result);
+        });
+        socket.send(JSON.stringify({ jsonrpc: "2.0", id: method, method, params }));
+      });
+    try {
+      await call("initialize", { protocolVersion: 1 });
+      const { sessionId } = await call("session/new", {
+        cwd,
+        mcpServers: [],
+        _meta: { agentType: this.#agent, folderId: folderIdOf(cwd) },
+      });
+      if (this.askingMode !== undefined) await this.client.setMode({ sessionId, modeId: this.askingMode });
+      return new ScriptedSession(await this.client.join(sessionId), this.model, cwd);
+    } finally {
+      socket.close();
+    }
   }
 
   /** A mode that asks for permission, if the agent's default mode does not. */
