@@ -920,8 +920,9 @@ validate21.errors = vErrors;
 return errors === 0;
 }
 
-const schema41 = {"description":"A version of a workspace file that no event has reported.","type":"object","properties":{"path":{"description":"Path in the workspace.","type":"string"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"deleted":{"description":"Whether the file was removed.","type":"boolean"},"offset":{"description":"Position of the content in the session's entry `baseline`; null if the content is not stored.","anyOf":[{"$ref":"spec://protocol/#/$defs/Count"},{"type":"null"}]}},"required":["path","iteration","size","hash","deleted","offset"]};
+const schema41 = {"description":"A version of a workspace file that no event has reported.","type":"object","properties":{"path":{"description":"Path in the workspace.","type":"string"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"deleted":{"description":"Whether the file was removed.","type":"boolean"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"},"offset":{"description":"Position of the content in the session's entry `baseline`; null if the content is not stored.","anyOf":[{"$ref":"spec://protocol/#/$defs/Count"},{"type":"null"}]}},"required":["path","iteration","size","hash","deleted","offset"]};
 const schema42 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
+const schema45 = {"description":"Type of a version of a file. Absent if the gateway has not recorded it; the version is then a regular file, executable or not.\n- `file`: a regular file that is not executable.\n- `executable`: a regular file that its owner may run.\n- `link`: a symbolic link. The content of the version is its target, which is never followed.","type":"string","enum":["file","executable","link"]};
 
 function validate23(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -1024,14 +1025,31 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.offset !== undefined){
-let data5 = data.offset;
+if(data.mode !== undefined){
+let data5 = data.mode;
 const _errs14 = errors;
-const _errs15 = errors;
-let valid4 = false;
-const _errs16 = errors;
+if(typeof data5 !== "string"){
+validate23.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data5 === "file") || (data5 === "executable")) || (data5 === "link"))){
+validate23.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/enum",keyword:"enum",params:{allowedValues: schema45.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.offset !== undefined){
+let data6 = data.offset;
 const _errs17 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+const _errs18 = errors;
+let valid5 = false;
+const _errs19 = errors;
+const _errs20 = errors;
+if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
 const err0 = {instancePath:instancePath+"/offset",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err0];
@@ -1041,9 +1059,9 @@ vErrors.push(err0);
 }
 errors++;
 }
-if(errors === _errs17){
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 < 0 || isNaN(data5)){
+if(errors === _errs20){
+if((typeof data6 == "number") && (isFinite(data6))){
+if(data6 < 0 || isNaN(data6)){
 const err1 = {instancePath:instancePath+"/offset",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err1];
@@ -1055,11 +1073,11 @@ errors++;
 }
 }
 }
-var _valid0 = _errs16 === errors;
-valid4 = valid4 || _valid0;
-if(!valid4){
-const _errs19 = errors;
-if(data5 !== null){
+var _valid0 = _errs19 === errors;
+valid5 = valid5 || _valid0;
+if(!valid5){
+const _errs22 = errors;
+if(data6 !== null){
 const err2 = {instancePath:instancePath+"/offset",schemaPath:"#/properties/offset/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err2];
@@ -1069,10 +1087,10 @@ vErrors.push(err2);
 }
 errors++;
 }
-var _valid0 = _errs19 === errors;
-valid4 = valid4 || _valid0;
+var _valid0 = _errs22 === errors;
+valid5 = valid5 || _valid0;
 }
-if(!valid4){
+if(!valid5){
 const err3 = {instancePath:instancePath+"/offset",schemaPath:"#/properties/offset/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err3];
@@ -1085,20 +1103,21 @@ validate23.errors = vErrors;
 return false;
 }
 else {
-errors = _errs15;
+errors = _errs18;
 if(vErrors !== null){
-if(_errs15){
-vErrors.length = _errs15;
+if(_errs18){
+vErrors.length = _errs18;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -1569,11 +1588,11 @@ validate16.errors = vErrors;
 return errors === 0;
 }
 
-const schema46 = {"description":"Any event of a session's log.","type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","session_rewound","checkpoint.created","checkpoint.failed","commit.created","commit.delivered","pull_request.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}]};
-const schema47 = {"description":"The status of a session changed.","type":"object","properties":{"type":{"type":"string","const":"session_state"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"status":{"description":"The new status.","$ref":"spec://protocol/#/$defs/SessionStatus"},"previous":{"description":"The status before the change.","$ref":"spec://protocol/#/$defs/SessionStatus"},"reason":{"description":"Reason for the change: `gateway_restarted`, an error code, or another short identifier such as `idle`.","type":"string"}},"required":["type","sessionId","seq","ts","status","previous"]};
-const schema49 = {"description":"Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.","type":"integer","minimum":1};
-const schema50 = {"description":"Unix time in milliseconds.","type":"integer","minimum":0};
-const schema51 = {"description":"Status of a session. Each change is reported by one `session_state` event.","type":"string","enum":["inactive","activating","ready","running","waiting","deactivating","error"]};
+const schema47 = {"description":"Any event of a session's log.","type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","session_rewound","checkpoint.created","checkpoint.failed","commit.created","commit.delivered","pull_request.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}]};
+const schema48 = {"description":"The status of a session changed.","type":"object","properties":{"type":{"type":"string","const":"session_state"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"status":{"description":"The new status.","$ref":"spec://protocol/#/$defs/SessionStatus"},"previous":{"description":"The status before the change.","$ref":"spec://protocol/#/$defs/SessionStatus"},"reason":{"description":"Reason for the change: `gateway_restarted`, an error code, or another short identifier such as `idle`.","type":"string"}},"required":["type","sessionId","seq","ts","status","previous"]};
+const schema50 = {"description":"Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.","type":"integer","minimum":1};
+const schema51 = {"description":"Unix time in milliseconds.","type":"integer","minimum":0};
+const schema52 = {"description":"Status of a session. Each change is reported by one `session_state` event.","type":"string","enum":["inactive","activating","ready","running","waiting","deactivating","error"]};
 
 function validate27(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -1680,7 +1699,7 @@ validate27.errors = [{instancePath:instancePath+"/status",schemaPath:"spec://pro
 return false;
 }
 if(!(((((((data4 === "inactive") || (data4 === "activating")) || (data4 === "ready")) || (data4 === "running")) || (data4 === "waiting")) || (data4 === "deactivating")) || (data4 === "error"))){
-validate27.errors = [{instancePath:instancePath+"/status",schemaPath:"spec://protocol/#/$defs/SessionStatus/enum",keyword:"enum",params:{allowedValues: schema51.enum},message:"must be equal to one of the allowed values"}];
+validate27.errors = [{instancePath:instancePath+"/status",schemaPath:"spec://protocol/#/$defs/SessionStatus/enum",keyword:"enum",params:{allowedValues: schema52.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs12 === errors;
@@ -1697,7 +1716,7 @@ validate27.errors = [{instancePath:instancePath+"/previous",schemaPath:"spec://p
 return false;
 }
 if(!(((((((data5 === "inactive") || (data5 === "activating")) || (data5 === "ready")) || (data5 === "running")) || (data5 === "waiting")) || (data5 === "deactivating")) || (data5 === "error"))){
-validate27.errors = [{instancePath:instancePath+"/previous",schemaPath:"spec://protocol/#/$defs/SessionStatus/enum",keyword:"enum",params:{allowedValues: schema51.enum},message:"must be equal to one of the allowed values"}];
+validate27.errors = [{instancePath:instancePath+"/previous",schemaPath:"spec://protocol/#/$defs/SessionStatus/enum",keyword:"enum",params:{allowedValues: schema52.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -1734,12 +1753,12 @@ validate27.errors = vErrors;
 return errors === 0;
 }
 
-const schema53 = {"description":"The first event of a turn.","type":"object","properties":{"type":{"type":"string","const":"turn_started"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"clientTurnId":{"description":"The `clientTurnId` of the `run_turn` message, if it had one.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"text":{"description":"The prompt. Empty if the agent started the turn.","type":"string"},"userId":{"description":"User who started the turn; `system` if the agent started it.","$ref":"spec://protocol/#/$defs/UserId"},"startedBy":{"description":"`agent` if the agent became active without a prompt. Absent if a user started the turn.","type":"string","const":"agent"},"attachments":{"description":"Files that were sent with the prompt.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Media"},"maxItems":20},"withdrawn":{"description":"True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither.","type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","text","userId"]};
-const schema57 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema58 = {"description":"Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value.","type":"string","minLength":1,"maxLength":64};
-const schema60 = {"description":"An image, a sound or another file that an agent shows or a user sends. The content is in `data` or, if it is too\nlarge for an event, can be downloaded from `url`. Without content it is a link to a file of the workspace (`path`) or\nto an external resource (`url`).","type":"object","properties":{"mimeType":{"description":"Media type, for example `image/png`.","type":"string","minLength":1,"maxLength":255},"data":{"description":"Content of the file, in base64.","$ref":"spec://protocol/#/$defs/Base64"},"url":{"description":"Address of the file. A value that begins with `/` is a path of the gateway's REST API: append it to the gateway's\naddress. If `data` is present, the address that the content comes from.","type":"string"},"path":{"description":"Path of the file, relative to the workspace.","type":"string"},"name":{"description":"Display name.","type":"string"},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"fileId":{"description":"The uploaded file that a user sent. It may have been deleted since; the content above remains.","$ref":"spec://protocol/#/$defs/FileId"}},"required":["mimeType"]};
-const schema61 = {"description":"Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes.","type":"string","pattern":"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"};
-const schema63 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema54 = {"description":"The first event of a turn.","type":"object","properties":{"type":{"type":"string","const":"turn_started"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"clientTurnId":{"description":"The `clientTurnId` of the `run_turn` message, if it had one.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"text":{"description":"The prompt. Empty if the agent started the turn.","type":"string"},"userId":{"description":"User who started the turn; `system` if the agent started it.","$ref":"spec://protocol/#/$defs/UserId"},"startedBy":{"description":"`agent` if the agent became active without a prompt. Absent if a user started the turn.","type":"string","const":"agent"},"attachments":{"description":"Files that were sent with the prompt.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Media"},"maxItems":20},"withdrawn":{"description":"True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither.","type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","text","userId"]};
+const schema58 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema59 = {"description":"Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value.","type":"string","minLength":1,"maxLength":64};
+const schema61 = {"description":"An image, a sound or another file that an agent shows or a user sends. The content is in `data` or, if it is too\nlarge for an event, can be downloaded from `url`. Without content it is a link to a file of the workspace (`path`) or\nto an external resource (`url`).","type":"object","properties":{"mimeType":{"description":"Media type, for example `image/png`.","type":"string","minLength":1,"maxLength":255},"data":{"description":"Content of the file, in base64.","$ref":"spec://protocol/#/$defs/Base64"},"url":{"description":"Address of the file. A value that begins with `/` is a path of the gateway's REST API: append it to the gateway's\naddress. If `data` is present, the address that the content comes from.","type":"string"},"path":{"description":"Path of the file, relative to the workspace.","type":"string"},"name":{"description":"Display name.","type":"string"},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"fileId":{"description":"The uploaded file that a user sent. It may have been deleted since; the content above remains.","$ref":"spec://protocol/#/$defs/FileId"}},"required":["mimeType"]};
+const schema62 = {"description":"Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes.","type":"string","pattern":"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"};
+const schema64 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const pattern19 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$");
 
 function validate29(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -2177,7 +2196,7 @@ validate28.errors = vErrors;
 return errors === 0;
 }
 
-const schema64 = {"description":"A chunk of text written by the agent.","type":"object","properties":{"type":{"type":"string","const":"text_delta"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"Text to append to the agent's answer.","type":"string"},"messageId":{"description":"Message that the text belongs to, if the agent identifies its messages. The text of each further message in a turn\nbegins with a blank line, so that messages stay apart when texts are joined.","type":"string"},"media":{"description":"Media that the agent shows at this point. `text` describes it for clients that cannot display it.","$ref":"spec://protocol/#/$defs/Media"}},"required":["type","sessionId","seq","ts","turnId","text"]};
+const schema65 = {"description":"A chunk of text written by the agent.","type":"object","properties":{"type":{"type":"string","const":"text_delta"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"Text to append to the agent's answer.","type":"string"},"messageId":{"description":"Message that the text belongs to, if the agent identifies its messages. The text of each further message in a turn\nbegins with a blank line, so that messages stay apart when texts are joined.","type":"string"},"media":{"description":"Media that the agent shows at this point. `text` describes it for clients that cannot display it.","$ref":"spec://protocol/#/$defs/Media"}},"required":["type","sessionId","seq","ts","turnId","text"]};
 
 function validate31(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2354,10 +2373,10 @@ validate31.errors = vErrors;
 return errors === 0;
 }
 
-const schema69 = {"description":"The agent ended the turn.","type":"object","properties":{"type":{"type":"string","const":"turn_complete"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"finalText":{"description":"Everything that the agent wrote in the turn. Truncated with a note if it exceeds `eventBytes`; the `text_delta`\nevents contain the complete text.","type":"string"},"stopReason":{"description":"Reason why the agent ended the turn.\n- `end_turn`: the agent finished.\n- `max_tokens`: the token limit was reached.\n- `max_turn_requests`: the limit of model requests in one turn was reached.\n- `refusal`: the agent declined to continue.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["type","sessionId","seq","ts","turnId","finalText","stopReason","usage"]};
-const schema74 = {"description":"Usage of a turn as reported by the agent.","type":"object","properties":{"inputTokens":{"description":"Input tokens, including cached ones; 0 if the agent reported none.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens, including those of the agent's reasoning; 0 if the agent reported none.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"models":{"description":"Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the\nrequests of their subagents only here.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelUsage"},"maxItems":50},"cost":{"description":"Cost of the turn. Absent if the agent reported none.","$ref":"spec://protocol/#/$defs/Cost"},"meteredByProxy":{"description":"True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition\nto the agent's report. Absent if the agent has reported all of them.","type":"boolean"},"credits":{"description":"Credits that the turn was charged. Absent if it is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["inputTokens","outputTokens"]};
-const schema84 = {"description":"Amount of money or credits as a decimal number. Sent as a string to avoid rounding errors.","type":"string","pattern":"^-?\\d{1,18}(\\.\\d{1,18})?$"};
-const schema79 = {"description":"Tokens that a turn has used with one model.","type":"object","properties":{"model":{"description":"Name of the model, as the agent reports it.","type":"string","minLength":1,"maxLength":200},"inputTokens":{"description":"Input tokens, including cached ones.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens, including those of reasoning.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that were read from a cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"credits":{"description":"Credits that these tokens were charged. Absent if they were not charged by themselves.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price of these tokens in a turn that is not charged. Absent if they have no price by themselves.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["model","inputTokens","outputTokens"]};
+const schema70 = {"description":"The agent ended the turn.","type":"object","properties":{"type":{"type":"string","const":"turn_complete"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"finalText":{"description":"Everything that the agent wrote in the turn. Truncated with a note if it exceeds `eventBytes`; the `text_delta`\nevents contain the complete text.","type":"string"},"stopReason":{"description":"Reason why the agent ended the turn.\n- `end_turn`: the agent finished.\n- `max_tokens`: the token limit was reached.\n- `max_turn_requests`: the limit of model requests in one turn was reached.\n- `refusal`: the agent declined to continue.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["type","sessionId","seq","ts","turnId","finalText","stopReason","usage"]};
+const schema75 = {"description":"Usage of a turn as reported by the agent.","type":"object","properties":{"inputTokens":{"description":"Input tokens, including cached ones; 0 if the agent reported none.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens, including those of the agent's reasoning; 0 if the agent reported none.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"models":{"description":"Usage by model. Absent if the agent does not report it. May add up to more than the totals: some agents report the\nrequests of their subagents only here.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelUsage"},"maxItems":50},"cost":{"description":"Cost of the turn. Absent if the agent reported none.","$ref":"spec://protocol/#/$defs/Cost"},"meteredByProxy":{"description":"True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition\nto the agent's report. Absent if the agent has reported all of them.","type":"boolean"},"credits":{"description":"Credits that the turn was charged. Absent if it is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["inputTokens","outputTokens"]};
+const schema85 = {"description":"Amount of money or credits as a decimal number. Sent as a string to avoid rounding errors.","type":"string","pattern":"^-?\\d{1,18}(\\.\\d{1,18})?$"};
+const schema80 = {"description":"Tokens that a turn has used with one model.","type":"object","properties":{"model":{"description":"Name of the model, as the agent reports it.","type":"string","minLength":1,"maxLength":200},"inputTokens":{"description":"Input tokens, including cached ones.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens, including those of reasoning.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that were read from a cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"credits":{"description":"Credits that these tokens were charged. Absent if they were not charged by themselves.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price of these tokens in a turn that is not charged. Absent if they have no price by themselves.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["model","inputTokens","outputTokens"]};
 const pattern25 = new RegExp("^-?\\d{1,18}(\\.\\d{1,18})?$");
 
 function validate35(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -2546,7 +2565,7 @@ validate35.errors = vErrors;
 return errors === 0;
 }
 
-const schema86 = {"description":"A cost in a currency.","type":"object","properties":{"amount":{"description":"Amount of money or credits.","$ref":"spec://protocol/#/$defs/Decimal"},"currency":{"description":"ISO 4217 currency code, or `credits`.","type":"string","minLength":1,"maxLength":16}},"required":["amount","currency"]};
+const schema87 = {"description":"A cost in a currency.","type":"object","properties":{"amount":{"description":"Amount of money or credits.","$ref":"spec://protocol/#/$defs/Decimal"},"currency":{"description":"ISO 4217 currency code, or `credits`.","type":"string","minLength":1,"maxLength":16}},"required":["amount","currency"]};
 
 function validate37(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2984,7 +3003,7 @@ validate33.errors = [{instancePath:instancePath+"/stopReason",schemaPath:"#/prop
 return false;
 }
 if(!((((data6 === "end_turn") || (data6 === "max_tokens")) || (data6 === "max_turn_requests")) || (data6 === "refusal"))){
-validate33.errors = [{instancePath:instancePath+"/stopReason",schemaPath:"#/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema69.properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate33.errors = [{instancePath:instancePath+"/stopReason",schemaPath:"#/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema70.properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs17 === errors;
@@ -3022,7 +3041,7 @@ validate33.errors = vErrors;
 return errors === 0;
 }
 
-const schema90 = {"description":"The turn was stopped by a user, or cut off by forking the session.","type":"object","properties":{"type":{"type":"string","const":"turn_stopped"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"partialText":{"description":"Everything that the agent wrote before the turn was stopped. Truncated like `finalText` of `turn_complete`.","type":"string"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"userId":{"description":"User who stopped or withdrew the turn. Absent if nobody did, or if that is not known.","$ref":"spec://protocol/#/$defs/UserId"},"withdrawn":{"description":"True if the turn was withdrawn from the queue before it could run.","type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","partialText","usage"]};
+const schema91 = {"description":"The turn was stopped by a user, or cut off by forking the session.","type":"object","properties":{"type":{"type":"string","const":"turn_stopped"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"partialText":{"description":"Everything that the agent wrote before the turn was stopped. Truncated like `finalText` of `turn_complete`.","type":"string"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"},"userId":{"description":"User who stopped or withdrew the turn. Absent if nobody did, or if that is not known.","$ref":"spec://protocol/#/$defs/UserId"},"withdrawn":{"description":"True if the turn was withdrawn from the queue before it could run.","type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","partialText","usage"]};
 
 function validate40(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -3228,8 +3247,8 @@ validate40.errors = vErrors;
 return errors === 0;
 }
 
-const schema96 = {"description":"The turn failed.","type":"object","properties":{"type":{"type":"string","const":"turn_error"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"description":"Machine-readable error code.","$ref":"spec://protocol/#/$defs/ErrorCode"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"},"retryable":{"description":"True if the same turn may succeed when it is run again.","type":"boolean"},"usage":{"description":"Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the\ncredits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.","$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["type","sessionId","seq","ts","turnId","code","message","retryable"]};
-const schema101 = {"description":"Error codes of the gateway: on `/ws`, over REST, on `/acp`, and for turns that fail. On `/acp`, `error.code` is the number\nand `error.data.code` the name. Several names may share a number.","type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
+const schema97 = {"description":"The turn failed.","type":"object","properties":{"type":{"type":"string","const":"turn_error"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"description":"Machine-readable error code.","$ref":"spec://protocol/#/$defs/ErrorCode"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"},"retryable":{"description":"True if the same turn may succeed when it is run again.","type":"boolean"},"usage":{"description":"Usage until the failure. Absent if the agent reported none. It has `credits` or `unchargedCredits` only if the turn ended because the\ncredits or the budget ran out, or if it has `meteredByProxy`; all other failed turns are free.","$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["type","sessionId","seq","ts","turnId","code","message","retryable"]};
+const schema102 = {"description":"Error codes of the gateway: on `/ws`, over REST, on `/acp`, and for turns that fail. On `/acp`, `error.code` is the number\nand `error.data.code` the name. Several names may share a number.","type":"string","enum":["INVALID_JSON","INVALID_MESSAGE","INVALID_REQUEST","METHOD_NOT_FOUND","REQUEST_CANCELLED","MESSAGE_TOO_LARGE","UNAUTHENTICATED","AUTH_FAILED","AUTH_TIMEOUT","AUTH_RATE_LIMITED","FORBIDDEN","STEP_UP_REQUIRED","RATE_LIMITED","PROTOCOL_VERSION_MISMATCH","SESSION_NOT_FOUND","SESSION_ARCHIVED","INVALID_STATE","TURN_IN_PROGRESS","NO_ACTIVE_TURN","QUESTION_NOT_FOUND","FILE_NOT_FOUND","ITERATION_NOT_FOUND","PATH_OUTSIDE_WORKSPACE","FILE_TOO_LARGE","RANGE_NOT_SATISFIABLE","QUOTA_EXCEEDED","UNSUPPORTED_MEDIA_TYPE","OBJECTS_UNAVAILABLE","QUEUE_FULL","TURN_NOT_QUEUED","AGENT_NOT_FOUND","AGENT_UNAVAILABLE","AGENT_FAILED","UPSTREAM_TIMEOUT","GATEWAY_RESTARTED","INSUFFICIENT_CREDITS","BUDGET_EXCEEDED","ROOM_NOT_FOUND","ROOM_EXISTS","ROOM_FULL","JOIN_DENIED","EVENT_NOT_ALLOWED","VALIDATION_FAILED","MEMBER_NOT_FOUND","LAST_OWNER","TENANT_SUSPENDED","TENANT_ARCHIVED","NOT_FOUND","CONFLICT","VERSION_CONFLICT","PRECONDITION_FAILED","INTEGRATION_NOT_CONNECTED","INTEGRATION_REFUSED","INTEGRATION_UNAVAILABLE","CONFIG_UNAVAILABLE","COMPACTED","SLOW_CONSUMER","SHUTTING_DOWN","OWNER_UNAVAILABLE","OUTCOME_UNKNOWN","INTERNAL"]};
 
 function validate42(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -3361,7 +3380,7 @@ validate42.errors = [{instancePath:instancePath+"/code",schemaPath:"spec://proto
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data5 === "INVALID_JSON") || (data5 === "INVALID_MESSAGE")) || (data5 === "INVALID_REQUEST")) || (data5 === "METHOD_NOT_FOUND")) || (data5 === "REQUEST_CANCELLED")) || (data5 === "MESSAGE_TOO_LARGE")) || (data5 === "UNAUTHENTICATED")) || (data5 === "AUTH_FAILED")) || (data5 === "AUTH_TIMEOUT")) || (data5 === "AUTH_RATE_LIMITED")) || (data5 === "FORBIDDEN")) || (data5 === "STEP_UP_REQUIRED")) || (data5 === "RATE_LIMITED")) || (data5 === "PROTOCOL_VERSION_MISMATCH")) || (data5 === "SESSION_NOT_FOUND")) || (data5 === "SESSION_ARCHIVED")) || (data5 === "INVALID_STATE")) || (data5 === "TURN_IN_PROGRESS")) || (data5 === "NO_ACTIVE_TURN")) || (data5 === "QUESTION_NOT_FOUND")) || (data5 === "FILE_NOT_FOUND")) || (data5 === "ITERATION_NOT_FOUND")) || (data5 === "PATH_OUTSIDE_WORKSPACE")) || (data5 === "FILE_TOO_LARGE")) || (data5 === "RANGE_NOT_SATISFIABLE")) || (data5 === "QUOTA_EXCEEDED")) || (data5 === "UNSUPPORTED_MEDIA_TYPE")) || (data5 === "OBJECTS_UNAVAILABLE")) || (data5 === "QUEUE_FULL")) || (data5 === "TURN_NOT_QUEUED")) || (data5 === "AGENT_NOT_FOUND")) || (data5 === "AGENT_UNAVAILABLE")) || (data5 === "AGENT_FAILED")) || (data5 === "UPSTREAM_TIMEOUT")) || (data5 === "GATEWAY_RESTARTED")) || (data5 === "INSUFFICIENT_CREDITS")) || (data5 === "BUDGET_EXCEEDED")) || (data5 === "ROOM_NOT_FOUND")) || (data5 === "ROOM_EXISTS")) || (data5 === "ROOM_FULL")) || (data5 === "JOIN_DENIED")) || (data5 === "EVENT_NOT_ALLOWED")) || (data5 === "VALIDATION_FAILED")) || (data5 === "MEMBER_NOT_FOUND")) || (data5 === "LAST_OWNER")) || (data5 === "TENANT_SUSPENDED")) || (data5 === "TENANT_ARCHIVED")) || (data5 === "NOT_FOUND")) || (data5 === "CONFLICT")) || (data5 === "VERSION_CONFLICT")) || (data5 === "PRECONDITION_FAILED")) || (data5 === "INTEGRATION_NOT_CONNECTED")) || (data5 === "INTEGRATION_REFUSED")) || (data5 === "INTEGRATION_UNAVAILABLE")) || (data5 === "CONFIG_UNAVAILABLE")) || (data5 === "COMPACTED")) || (data5 === "SLOW_CONSUMER")) || (data5 === "SHUTTING_DOWN")) || (data5 === "OWNER_UNAVAILABLE")) || (data5 === "OUTCOME_UNKNOWN")) || (data5 === "INTERNAL"))){
-validate42.errors = [{instancePath:instancePath+"/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema101.enum},message:"must be equal to one of the allowed values"}];
+validate42.errors = [{instancePath:instancePath+"/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema102.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -3434,7 +3453,7 @@ validate42.errors = vErrors;
 return errors === 0;
 }
 
-const schema103 = {"description":"A user sent guidance to the agent during the turn.","type":"object","properties":{"type":{"type":"string","const":"steered"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"content":{"description":"The guidance.","type":"string"},"userId":{"description":"User who sent the guidance.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","turnId","content","userId"]};
+const schema104 = {"description":"A user sent guidance to the agent during the turn.","type":"object","properties":{"type":{"type":"string","const":"steered"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"content":{"description":"The guidance.","type":"string"},"userId":{"description":"User who sent the guidance.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","turnId","content","userId"]};
 
 function validate44(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -3614,7 +3633,7 @@ validate44.errors = vErrors;
 return errors === 0;
 }
 
-const schema109 = {"description":"The agent started reasoning. Reasoning without any text produces no events.","type":"object","properties":{"type":{"type":"string","const":"thinking.start"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["type","sessionId","seq","ts","turnId"]};
+const schema110 = {"description":"The agent started reasoning. Reasoning without any text produces no events.","type":"object","properties":{"type":{"type":"string","const":"thinking.start"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["type","sessionId","seq","ts","turnId"]};
 
 function validate45(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -3752,7 +3771,7 @@ validate45.errors = vErrors;
 return errors === 0;
 }
 
-const schema114 = {"description":"A chunk of the agent's reasoning text.","type":"object","properties":{"type":{"type":"string","const":"thinking.progress"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"Text to append to the reasoning.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","text"]};
+const schema115 = {"description":"A chunk of the agent's reasoning text.","type":"object","properties":{"type":{"type":"string","const":"thinking.progress"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"Text to append to the reasoning.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","text"]};
 
 function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -3903,7 +3922,7 @@ validate46.errors = vErrors;
 return errors === 0;
 }
 
-const schema119 = {"description":"The agent finished reasoning.","type":"object","properties":{"type":{"type":"string","const":"thinking.complete"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"The complete reasoning text since `thinking.start`.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","text"]};
+const schema120 = {"description":"The agent finished reasoning.","type":"object","properties":{"type":{"type":"string","const":"thinking.complete"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"The complete reasoning text since `thinking.start`.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","text"]};
 
 function validate47(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -4054,9 +4073,9 @@ validate47.errors = vErrors;
 return errors === 0;
 }
 
-const schema124 = {"description":"The agent announced a tool call. `tool_call` follows when the input is complete.","type":"object","properties":{"type":{"type":"string","const":"tool_call_start"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"toolName":{"description":"Name of the tool.","type":"string"},"title":{"description":"Human-readable title of the tool call.","type":"string"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"},"parentToolCallId":{"description":"Tool call that started the sub-agent which makes this call. Absent for calls of the agent itself. If the sub-agent works in the\nbackground, that tool call may have ended, also in an earlier turn.","$ref":"spec://protocol/#/$defs/ToolCallId"}},"required":["type","sessionId","seq","ts","turnId","toolCallId","toolName"]};
-const schema129 = {"description":"Tool call ID. Unique within the turn.","type":"string","minLength":1,"maxLength":256};
-const schema130 = {"description":"Category of a tool, for choosing an icon or applying a policy.","type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
+const schema125 = {"description":"The agent announced a tool call. `tool_call` follows when the input is complete.","type":"object","properties":{"type":{"type":"string","const":"tool_call_start"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"toolName":{"description":"Name of the tool.","type":"string"},"title":{"description":"Human-readable title of the tool call.","type":"string"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"},"parentToolCallId":{"description":"Tool call that started the sub-agent which makes this call. Absent for calls of the agent itself. If the sub-agent works in the\nbackground, that tool call may have ended, also in an earlier turn.","$ref":"spec://protocol/#/$defs/ToolCallId"}},"required":["type","sessionId","seq","ts","turnId","toolCallId","toolName"]};
+const schema130 = {"description":"Tool call ID. Unique within the turn.","type":"string","minLength":1,"maxLength":256};
+const schema131 = {"description":"Category of a tool, for choosing an icon or applying a policy.","type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
 
 function validate48(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -4240,7 +4259,7 @@ validate48.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://proto
 return false;
 }
 if(!((((((((((data8 === "read") || (data8 === "edit")) || (data8 === "delete")) || (data8 === "move")) || (data8 === "search")) || (data8 === "execute")) || (data8 === "think")) || (data8 === "fetch")) || (data8 === "switch_mode")) || (data8 === "other"))){
-validate48.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema130.enum},message:"must be equal to one of the allowed values"}];
+validate48.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema131.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs22 === errors;
@@ -4296,7 +4315,7 @@ validate48.errors = vErrors;
 return errors === 0;
 }
 
-const schema132 = {"description":"A chunk of a tool call's input, sent while the agent writes it.","type":"object","properties":{"type":{"type":"string","const":"tool_call_delta"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"delta":{"description":"Text to append to the input.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","toolCallId","delta"]};
+const schema133 = {"description":"A chunk of a tool call's input, sent while the agent writes it.","type":"object","properties":{"type":{"type":"string","const":"tool_call_delta"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"delta":{"description":"Text to append to the input.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","toolCallId","delta"]};
 
 function validate49(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -4476,8 +4495,8 @@ validate49.errors = vErrors;
 return errors === 0;
 }
 
-const schema138 = {"description":"The agent called a tool.","type":"object","properties":{"type":{"type":"string","const":"tool_call"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"toolName":{"description":"Name of the tool.","type":"string"},"input":{"description":"Complete input of the tool."},"locations":{"description":"Files that the tool call works on.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolLocation"}}},"required":["type","sessionId","seq","ts","turnId","toolCallId","toolName","input"]};
-const schema144 = {"description":"A file, or a line of it, that a tool call works on. Editors use it to follow the agent.","type":"object","properties":{"path":{"description":"Path relative to the workspace, or absolute if the file is outside it.","type":"string"},"line":{"description":"Line number, starting at 1.","type":"integer","minimum":1}},"required":["path"]};
+const schema139 = {"description":"The agent called a tool.","type":"object","properties":{"type":{"type":"string","const":"tool_call"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"toolName":{"description":"Name of the tool.","type":"string"},"input":{"description":"Complete input of the tool."},"locations":{"description":"Files that the tool call works on.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolLocation"}}},"required":["type","sessionId","seq","ts","turnId","toolCallId","toolName","input"]};
+const schema145 = {"description":"A file, or a line of it, that a tool call works on. Editors use it to follow the agent.","type":"object","properties":{"path":{"description":"Path relative to the workspace, or absolute if the file is outside it.","type":"string"},"line":{"description":"Line number, starting at 1.","type":"integer","minimum":1}},"required":["path"]};
 
 function validate50(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -4734,11 +4753,11 @@ validate50.errors = vErrors;
 return errors === 0;
 }
 
-const schema145 = {"description":"Properties of a tool call changed before it ended. Each field that is present replaces the earlier value. If a tool\ncall changes faster than clients can read, fewer updates are sent; the latest state always follows.","type":"object","properties":{"type":{"type":"string","const":"tool_call_update"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"title":{"description":"Human-readable title of the tool call.","type":"string"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"},"status":{"description":"`pending` until the tool runs, then `in_progress`.","type":"string","enum":["pending","in_progress"]},"input":{"description":"Input of the tool as known so far."},"locations":{"description":"Files that the tool call works on.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolLocation"}},"content":{"description":"Everything that the tool has produced for display so far.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolContent"}},"output":{"description":"Everything that the tool has returned so far."}},"required":["type","sessionId","seq","ts","turnId","toolCallId"]};
-const schema153 = {"description":"Output of a tool for display.","type":"object","required":["type"],"properties":{"type":{"enum":["text","diff","terminal"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/TextBlock"},{"$ref":"spec://protocol/#/$defs/DiffBlock"},{"$ref":"spec://protocol/#/$defs/TerminalBlock"}]};
-const schema155 = {"description":"A change to a file.","type":"object","properties":{"type":{"type":"string","const":"diff"},"path":{"description":"Path of the file, relative to the workspace.","type":"string"},"oldText":{"description":"Text before the change; null if the file is new.","anyOf":[{"type":"string"},{"type":"null"}]},"newText":{"description":"Text after the change.","type":"string"}},"required":["type","path","oldText","newText"]};
-const schema156 = {"description":"Reference to a terminal. `terminal.stream` events carry its output.","type":"object","properties":{"type":{"type":"string","const":"terminal"},"terminalId":{"description":"ID of the terminal, unique within the session.","type":"string"}},"required":["type","terminalId"]};
-const schema154 = {"description":"Text returned by a tool.","type":"object","properties":{"type":{"type":"string","const":"text"},"text":{"description":"The text.","type":"string"},"media":{"description":"Media that the tool returned. `text` describes it for clients that cannot display it.","$ref":"spec://protocol/#/$defs/Media"}},"required":["type","text"]};
+const schema146 = {"description":"Properties of a tool call changed before it ended. Each field that is present replaces the earlier value. If a tool\ncall changes faster than clients can read, fewer updates are sent; the latest state always follows.","type":"object","properties":{"type":{"type":"string","const":"tool_call_update"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"title":{"description":"Human-readable title of the tool call.","type":"string"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"},"status":{"description":"`pending` until the tool runs, then `in_progress`.","type":"string","enum":["pending","in_progress"]},"input":{"description":"Input of the tool as known so far."},"locations":{"description":"Files that the tool call works on.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolLocation"}},"content":{"description":"Everything that the tool has produced for display so far.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolContent"}},"output":{"description":"Everything that the tool has returned so far."}},"required":["type","sessionId","seq","ts","turnId","toolCallId"]};
+const schema154 = {"description":"Output of a tool for display.","type":"object","required":["type"],"properties":{"type":{"enum":["text","diff","terminal"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/TextBlock"},{"$ref":"spec://protocol/#/$defs/DiffBlock"},{"$ref":"spec://protocol/#/$defs/TerminalBlock"}]};
+const schema156 = {"description":"A change to a file.","type":"object","properties":{"type":{"type":"string","const":"diff"},"path":{"description":"Path of the file, relative to the workspace.","type":"string"},"oldText":{"description":"Text before the change; null if the file is new.","anyOf":[{"type":"string"},{"type":"null"}]},"newText":{"description":"Text after the change.","type":"string"}},"required":["type","path","oldText","newText"]};
+const schema157 = {"description":"Reference to a terminal. `terminal.stream` events carry its output.","type":"object","properties":{"type":{"type":"string","const":"terminal"},"terminalId":{"description":"ID of the terminal, unique within the session.","type":"string"}},"required":["type","terminalId"]};
+const schema155 = {"description":"Text returned by a tool.","type":"object","properties":{"type":{"type":"string","const":"text"},"text":{"description":"The text.","type":"string"},"media":{"description":"Media that the tool returned. `text` describes it for clients that cannot display it.","$ref":"spec://protocol/#/$defs/Media"}},"required":["type","text"]};
 
 function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -4820,7 +4839,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!(((data0 === "text") || (data0 === "diff")) || (data0 === "terminal"))){
-validate52.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema153.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate52.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema154.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -5199,7 +5218,7 @@ validate51.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://proto
 return false;
 }
 if(!((((((((((data7 === "read") || (data7 === "edit")) || (data7 === "delete")) || (data7 === "move")) || (data7 === "search")) || (data7 === "execute")) || (data7 === "think")) || (data7 === "fetch")) || (data7 === "switch_mode")) || (data7 === "other"))){
-validate51.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema130.enum},message:"must be equal to one of the allowed values"}];
+validate51.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema131.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs20 === errors;
@@ -5216,7 +5235,7 @@ validate51.errors = [{instancePath:instancePath+"/status",schemaPath:"#/properti
 return false;
 }
 if(!((data8 === "pending") || (data8 === "in_progress"))){
-validate51.errors = [{instancePath:instancePath+"/status",schemaPath:"#/properties/status/enum",keyword:"enum",params:{allowedValues: schema145.properties.status.enum},message:"must be equal to one of the allowed values"}];
+validate51.errors = [{instancePath:instancePath+"/status",schemaPath:"#/properties/status/enum",keyword:"enum",params:{allowedValues: schema146.properties.status.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs23 === errors;
@@ -5351,7 +5370,7 @@ validate51.errors = vErrors;
 return errors === 0;
 }
 
-const schema157 = {"description":"A tool call succeeded.","type":"object","properties":{"type":{"type":"string","const":"tool_result"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"output":{"description":"Value returned by the tool; null if it returned none."},"content":{"description":"Output of the tool for display.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolContent"}},"durationMs":{"description":"Duration of the tool call in milliseconds.","$ref":"spec://protocol/#/$defs/Count"}},"required":["type","sessionId","seq","ts","turnId","toolCallId","output"]};
+const schema158 = {"description":"A tool call succeeded.","type":"object","properties":{"type":{"type":"string","const":"tool_result"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"output":{"description":"Value returned by the tool; null if it returned none."},"content":{"description":"Output of the tool for display.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolContent"}},"durationMs":{"description":"Duration of the tool call in milliseconds.","$ref":"spec://protocol/#/$defs/Count"}},"required":["type","sessionId","seq","ts","turnId","toolCallId","output"]};
 
 function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -5572,7 +5591,7 @@ validate57.errors = vErrors;
 return errors === 0;
 }
 
-const schema164 = {"description":"A tool call failed, or the turn ended before it.","type":"object","properties":{"type":{"type":"string","const":"tool_error"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"message":{"description":"Human-readable reason for the failure.","type":"string"},"interrupted":{"description":"True if the turn ended before the tool call. The outcome of the tool call is then unknown.","type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","toolCallId","message"]};
+const schema165 = {"description":"A tool call failed, or the turn ended before it.","type":"object","properties":{"type":{"type":"string","const":"tool_error"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"toolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"message":{"description":"Human-readable reason for the failure.","type":"string"},"interrupted":{"description":"True if the turn ended before the tool call. The outcome of the tool call is then unknown.","type":"boolean"}},"required":["type","sessionId","seq","ts","turnId","toolCallId","message"]};
 
 function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -5765,10 +5784,10 @@ validate59.errors = vErrors;
 return errors === 0;
 }
 
-const schema170 = {"description":"The agent asks a question. The session is `waiting` until it is answered with `answer_question`.","type":"object","properties":{"type":{"type":"string","const":"question_requested"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"question":{"description":"Text of the question.","type":"string"},"fields":{"description":"JSON Schema of the answer: an object with one property for each field to fill in.","type":"object","additionalProperties":true},"options":{"description":"Answers to choose from.","type":"array","items":{"$ref":"spec://protocol/#/$defs/QuestionOption"}}},"required":["type","sessionId","seq","ts","turnId","requestId","question"]};
-const schema175 = {"description":"ID of a question or permission request from an agent. Unique within the session.","type":"string","minLength":1,"maxLength":128};
-const schema176 = {"description":"An answer that a user can choose for a question.","type":"object","properties":{"optionId":{"$ref":"spec://protocol/#/$defs/OptionId"},"name":{"description":"Label of the option.","type":"string"},"description":{"description":"Explanation of the option.","type":"string"}},"required":["optionId","name"]};
-const schema177 = {"description":"ID of an answer that can be chosen. Unique within the question or permission request.","type":"string","minLength":1,"maxLength":128};
+const schema171 = {"description":"The agent asks a question. The session is `waiting` until it is answered with `answer_question`.","type":"object","properties":{"type":{"type":"string","const":"question_requested"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"question":{"description":"Text of the question.","type":"string"},"fields":{"description":"JSON Schema of the answer: an object with one property for each field to fill in.","type":"object","additionalProperties":true},"options":{"description":"Answers to choose from.","type":"array","items":{"$ref":"spec://protocol/#/$defs/QuestionOption"}}},"required":["type","sessionId","seq","ts","turnId","requestId","question"]};
+const schema176 = {"description":"ID of a question or permission request from an agent. Unique within the session.","type":"string","minLength":1,"maxLength":128};
+const schema177 = {"description":"An answer that a user can choose for a question.","type":"object","properties":{"optionId":{"$ref":"spec://protocol/#/$defs/OptionId"},"name":{"description":"Label of the option.","type":"string"},"description":{"description":"Explanation of the option.","type":"string"}},"required":["optionId","name"]};
+const schema178 = {"description":"ID of an answer that can be chosen. Unique within the question or permission request.","type":"string","minLength":1,"maxLength":128};
 
 function validate61(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6073,8 +6092,8 @@ validate60.errors = vErrors;
 return errors === 0;
 }
 
-const schema178 = {"description":"The agent asks for permission. The session is `waiting` until the request is answered with `answer_question`.","type":"object","properties":{"type":{"type":"string","const":"permission_requested"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"toolCallId":{"description":"Tool call that needs the permission.","$ref":"spec://protocol/#/$defs/ToolCallId"},"title":{"description":"Human-readable title of the action that needs the permission.","type":"string"},"toolName":{"description":"Name of the tool that needs the permission.","type":"string"},"kind":{"description":"Kind of the tool that needs the permission.","$ref":"spec://protocol/#/$defs/ToolKind"},"input":{"description":"Input of the tool as known so far."},"locations":{"description":"Files that the tool call works on.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolLocation"}},"content":{"description":"Preview of the tool call, for example the change that it will make to a file.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolContent"}},"options":{"description":"Decisions to choose from.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PermissionOption"}}},"required":["type","sessionId","seq","ts","turnId","requestId","title","options"]};
-const schema187 = {"description":"A decision that a user can make about a permission request.","type":"object","properties":{"optionId":{"$ref":"spec://protocol/#/$defs/OptionId"},"name":{"description":"Label of the option.","type":"string"},"kind":{"description":"Effect of the option: allow or reject, this time or always.","type":"string","enum":["allow_once","allow_always","reject_once","reject_always"]}},"required":["optionId","name","kind"]};
+const schema179 = {"description":"The agent asks for permission. The session is `waiting` until the request is answered with `answer_question`.","type":"object","properties":{"type":{"type":"string","const":"permission_requested"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"toolCallId":{"description":"Tool call that needs the permission.","$ref":"spec://protocol/#/$defs/ToolCallId"},"title":{"description":"Human-readable title of the action that needs the permission.","type":"string"},"toolName":{"description":"Name of the tool that needs the permission.","type":"string"},"kind":{"description":"Kind of the tool that needs the permission.","$ref":"spec://protocol/#/$defs/ToolKind"},"input":{"description":"Input of the tool as known so far."},"locations":{"description":"Files that the tool call works on.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolLocation"}},"content":{"description":"Preview of the tool call, for example the change that it will make to a file.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ToolContent"}},"options":{"description":"Decisions to choose from.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PermissionOption"}}},"required":["type","sessionId","seq","ts","turnId","requestId","title","options"]};
+const schema188 = {"description":"A decision that a user can make about a permission request.","type":"object","properties":{"optionId":{"$ref":"spec://protocol/#/$defs/OptionId"},"name":{"description":"Label of the option.","type":"string"},"kind":{"description":"Effect of the option: allow or reject, this time or always.","type":"string","enum":["allow_once","allow_always","reject_once","reject_always"]}},"required":["optionId","name","kind"]};
 
 function validate65(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6135,7 +6154,7 @@ validate65.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties
 return false;
 }
 if(!((((data2 === "allow_once") || (data2 === "allow_always")) || (data2 === "reject_once")) || (data2 === "reject_always"))){
-validate65.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema187.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate65.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema188.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -6367,7 +6386,7 @@ validate63.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://proto
 return false;
 }
 if(!((((((((((data9 === "read") || (data9 === "edit")) || (data9 === "delete")) || (data9 === "move")) || (data9 === "search")) || (data9 === "execute")) || (data9 === "think")) || (data9 === "fetch")) || (data9 === "switch_mode")) || (data9 === "other"))){
-validate63.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema130.enum},message:"must be equal to one of the allowed values"}];
+validate63.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema131.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs25 === errors;
@@ -6534,7 +6553,7 @@ validate63.errors = vErrors;
 return errors === 0;
 }
 
-const schema189 = {"description":"A question was answered or dismissed.","type":"object","properties":{"type":{"type":"string","const":"question_answered"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"description":"The question.","$ref":"spec://protocol/#/$defs/RequestId"},"answers":{"description":"Answers by the names of the question's `fields`, or `{\"optionId\": …}` if an option was chosen. Absent if dismissed.","type":"object","additionalProperties":true},"dismissed":{"description":"True if the question was declined, or ended without an answer.","type":"boolean"},"userId":{"description":"User who answered the question or stopped the turn; `system` if the question ended for another reason.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","turnId","requestId","dismissed","userId"]};
+const schema190 = {"description":"A question was answered or dismissed.","type":"object","properties":{"type":{"type":"string","const":"question_answered"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"description":"The question.","$ref":"spec://protocol/#/$defs/RequestId"},"answers":{"description":"Answers by the names of the question's `fields`, or `{\"optionId\": …}` if an option was chosen. Absent if dismissed.","type":"object","additionalProperties":true},"dismissed":{"description":"True if the question was declined, or ended without an answer.","type":"boolean"},"userId":{"description":"User who answered the question or stopped the turn; `system` if the question ended for another reason.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","turnId","requestId","dismissed","userId"]};
 
 function validate67(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6761,7 +6780,7 @@ validate67.errors = vErrors;
 return errors === 0;
 }
 
-const schema196 = {"description":"A permission request was granted or rejected.","type":"object","properties":{"type":{"type":"string","const":"approval_resolved"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"description":"The permission request.","$ref":"spec://protocol/#/$defs/RequestId"},"optionId":{"description":"The chosen option. Absent if the request was dismissed.","$ref":"spec://protocol/#/$defs/OptionId"},"approved":{"description":"True if the permission was granted.","type":"boolean"},"userId":{"description":"User who decided or stopped the turn; `system` if the request ended for another reason.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","turnId","requestId","approved","userId"]};
+const schema197 = {"description":"A permission request was granted or rejected.","type":"object","properties":{"type":{"type":"string","const":"approval_resolved"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"description":"The permission request.","$ref":"spec://protocol/#/$defs/RequestId"},"optionId":{"description":"The chosen option. Absent if the request was dismissed.","$ref":"spec://protocol/#/$defs/OptionId"},"approved":{"description":"True if the permission was granted.","type":"boolean"},"userId":{"description":"User who decided or stopped the turn; `system` if the request ended for another reason.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","turnId","requestId","approved","userId"]};
 
 function validate68(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6999,7 +7018,7 @@ validate68.errors = vErrors;
 return errors === 0;
 }
 
-const schema204 = {"description":"A chunk of terminal output.","type":"object","properties":{"type":{"type":"string","const":"terminal.stream"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"terminalId":{"description":"ID of the terminal, unique within the session.","type":"string"},"toolCallId":{"description":"Tool call of this turn that started the terminal. Absent if there is none, or if the agent does not report it.","$ref":"spec://protocol/#/$defs/ToolCallId"},"stream":{"description":"Output stream that the command wrote to.","type":"string","enum":["stdout","stderr"]},"data":{"description":"Text to append to the output.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","terminalId","stream","data"]};
+const schema205 = {"description":"A chunk of terminal output.","type":"object","properties":{"type":{"type":"string","const":"terminal.stream"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"terminalId":{"description":"ID of the terminal, unique within the session.","type":"string"},"toolCallId":{"description":"Tool call of this turn that started the terminal. Absent if there is none, or if the agent does not report it.","$ref":"spec://protocol/#/$defs/ToolCallId"},"stream":{"description":"Output stream that the command wrote to.","type":"string","enum":["stdout","stderr"]},"data":{"description":"Text to append to the output.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","terminalId","stream","data"]};
 
 function validate69(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7171,7 +7190,7 @@ validate69.errors = [{instancePath:instancePath+"/stream",schemaPath:"#/properti
 return false;
 }
 if(!((data7 === "stdout") || (data7 === "stderr"))){
-validate69.errors = [{instancePath:instancePath+"/stream",schemaPath:"#/properties/stream/enum",keyword:"enum",params:{allowedValues: schema204.properties.stream.enum},message:"must be equal to one of the allowed values"}];
+validate69.errors = [{instancePath:instancePath+"/stream",schemaPath:"#/properties/stream/enum",keyword:"enum",params:{allowedValues: schema205.properties.stream.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs20 === errors;
@@ -7210,7 +7229,7 @@ validate69.errors = vErrors;
 return errors === 0;
 }
 
-const schema210 = {"description":"The command of a terminal ended.","type":"object","properties":{"type":{"type":"string","const":"terminal.complete"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"terminalId":{"description":"ID of the terminal, unique within the session.","type":"string"},"toolCallId":{"description":"Tool call of this turn that started the terminal, as in `terminal.stream`. Absent if the turn ended before the command.","$ref":"spec://protocol/#/$defs/ToolCallId"},"exitCode":{"description":"Exit code of the command. Absent if a signal ended it, or if the turn ended first.","type":"integer"},"signal":{"description":"Name of the signal that ended the command, for example `SIGKILL`.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","terminalId"]};
+const schema211 = {"description":"The command of a terminal ended.","type":"object","properties":{"type":{"type":"string","const":"terminal.complete"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"terminalId":{"description":"ID of the terminal, unique within the session.","type":"string"},"toolCallId":{"description":"Tool call of this turn that started the terminal, as in `terminal.stream`. Absent if the turn ended before the command.","$ref":"spec://protocol/#/$defs/ToolCallId"},"exitCode":{"description":"Exit code of the command. Absent if a signal ended it, or if the turn ended first.","type":"integer"},"signal":{"description":"Name of the signal that ended the command, for example `SIGKILL`.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","terminalId"]};
 
 function validate70(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7417,7 +7436,7 @@ validate70.errors = vErrors;
 return errors === 0;
 }
 
-const schema216 = {"description":"A sandbox is being created for the agent.","type":"object","properties":{"type":{"type":"string","const":"sandbox.provisioning"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn that needs the sandbox.","$ref":"spec://protocol/#/$defs/TurnId"},"sandboxId":{"description":"ID of the sandbox.","type":"string"},"message":{"description":"Human-readable status message.","type":"string"}},"required":["type","sessionId","seq","ts","sandboxId"]};
+const schema217 = {"description":"A sandbox is being created for the agent.","type":"object","properties":{"type":{"type":"string","const":"sandbox.provisioning"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn that needs the sandbox.","$ref":"spec://protocol/#/$defs/TurnId"},"sandboxId":{"description":"ID of the sandbox.","type":"string"},"message":{"description":"Human-readable status message.","type":"string"}},"required":["type","sessionId","seq","ts","sandboxId"]};
 
 function validate71(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7581,7 +7600,7 @@ validate71.errors = vErrors;
 return errors === 0;
 }
 
-const schema221 = {"description":"The sandbox is ready.","type":"object","properties":{"type":{"type":"string","const":"sandbox.init"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn that needs the sandbox.","$ref":"spec://protocol/#/$defs/TurnId"},"sandboxId":{"description":"ID of the sandbox.","type":"string"},"message":{"description":"Human-readable status message.","type":"string"}},"required":["type","sessionId","seq","ts","sandboxId"]};
+const schema222 = {"description":"The sandbox is ready.","type":"object","properties":{"type":{"type":"string","const":"sandbox.init"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn that needs the sandbox.","$ref":"spec://protocol/#/$defs/TurnId"},"sandboxId":{"description":"ID of the sandbox.","type":"string"},"message":{"description":"Human-readable status message.","type":"string"}},"required":["type","sessionId","seq","ts","sandboxId"]};
 
 function validate72(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7745,7 +7764,7 @@ validate72.errors = vErrors;
 return errors === 0;
 }
 
-const schema226 = {"description":"The sandbox was removed.","type":"object","properties":{"type":{"type":"string","const":"sandbox.removed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn during which the sandbox was removed.","$ref":"spec://protocol/#/$defs/TurnId"},"sandboxId":{"description":"ID of the sandbox.","type":"string"},"message":{"description":"Human-readable status message.","type":"string"}},"required":["type","sessionId","seq","ts","sandboxId"]};
+const schema227 = {"description":"The sandbox was removed.","type":"object","properties":{"type":{"type":"string","const":"sandbox.removed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn during which the sandbox was removed.","$ref":"spec://protocol/#/$defs/TurnId"},"sandboxId":{"description":"ID of the sandbox.","type":"string"},"message":{"description":"Human-readable status message.","type":"string"}},"required":["type","sessionId","seq","ts","sandboxId"]};
 
 function validate73(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7909,7 +7928,7 @@ validate73.errors = vErrors;
 return errors === 0;
 }
 
-const schema231 = {"description":"The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with\n`AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.","type":"object","properties":{"type":{"type":"string","const":"sandbox.limit_exceeded"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"The running turn. Absent if a program in the background has exceeded the limit between turns.","$ref":"spec://protocol/#/$defs/TurnId"},"resource":{"description":"- `processes`: processes and threads.\n- `memory`: memory of the processes, and temporary files.\n- `disk`: the session has written to a disk whose free space is below the reserve.","type":"string","enum":["processes","memory","disk"]},"limit":{"description":"Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk.","$ref":"spec://protocol/#/$defs/Count"},"killed":{"description":"- `program`: one program was killed, with those that it had started.\n- `sandbox`: all programs were killed, including the agent, and the temporary files were deleted.\n- `nothing`: the program that wrote to the disk had already finished.","type":"string","enum":["program","sandbox","nothing"]},"program":{"description":"Name that the killed program had given itself. Present if `killed` is `program`.","type":"string"},"setting":{"description":"Setting that changes the limit: a variable such as `SANDBOX_MEMORY`, or a field of the agent's entry such as `sandbox.memory`.","type":"string"},"message":{"description":"Explanation of all this for users.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","resource","limit","killed","setting","message"]};
+const schema232 = {"description":"The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with\n`AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.","type":"object","properties":{"type":{"type":"string","const":"sandbox.limit_exceeded"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"The running turn. Absent if a program in the background has exceeded the limit between turns.","$ref":"spec://protocol/#/$defs/TurnId"},"resource":{"description":"- `processes`: processes and threads.\n- `memory`: memory of the processes, and temporary files.\n- `disk`: the session has written to a disk whose free space is below the reserve.","type":"string","enum":["processes","memory","disk"]},"limit":{"description":"Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk.","$ref":"spec://protocol/#/$defs/Count"},"killed":{"description":"- `program`: one program was killed, with those that it had started.\n- `sandbox`: all programs were killed, including the agent, and the temporary files were deleted.\n- `nothing`: the program that wrote to the disk had already finished.","type":"string","enum":["program","sandbox","nothing"]},"program":{"description":"Name that the killed program had given itself. Present if `killed` is `program`.","type":"string"},"setting":{"description":"Setting that changes the limit: a variable such as `SANDBOX_MEMORY`, or a field of the agent's entry such as `sandbox.memory`.","type":"string"},"message":{"description":"Explanation of all this for users.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","resource","limit","killed","setting","message"]};
 
 function validate74(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -8041,7 +8060,7 @@ validate74.errors = [{instancePath:instancePath+"/resource",schemaPath:"#/proper
 return false;
 }
 if(!(((data5 === "processes") || (data5 === "memory")) || (data5 === "disk"))){
-validate74.errors = [{instancePath:instancePath+"/resource",schemaPath:"#/properties/resource/enum",keyword:"enum",params:{allowedValues: schema231.properties.resource.enum},message:"must be equal to one of the allowed values"}];
+validate74.errors = [{instancePath:instancePath+"/resource",schemaPath:"#/properties/resource/enum",keyword:"enum",params:{allowedValues: schema232.properties.resource.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -8080,7 +8099,7 @@ validate74.errors = [{instancePath:instancePath+"/killed",schemaPath:"#/properti
 return false;
 }
 if(!(((data7 === "program") || (data7 === "sandbox")) || (data7 === "nothing"))){
-validate74.errors = [{instancePath:instancePath+"/killed",schemaPath:"#/properties/killed/enum",keyword:"enum",params:{allowedValues: schema231.properties.killed.enum},message:"must be equal to one of the allowed values"}];
+validate74.errors = [{instancePath:instancePath+"/killed",schemaPath:"#/properties/killed/enum",keyword:"enum",params:{allowedValues: schema232.properties.killed.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs20 === errors;
@@ -8155,8 +8174,8 @@ validate74.errors = vErrors;
 return errors === 0;
 }
 
-const schema238 = {"description":"The agent's plan changed.","type":"object","properties":{"type":{"type":"string","const":"plan.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"entries":{"description":"All steps of the plan. They replace the earlier plan.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PlanEntry"}}},"required":["type","sessionId","seq","ts","turnId","entries"]};
-const schema243 = {"description":"A step of the agent's plan.","type":"object","properties":{"content":{"description":"Description of the step.","type":"string"},"priority":{"description":"Importance of the step.","type":"string","enum":["high","medium","low"]},"status":{"description":"Progress of the step.","type":"string","enum":["pending","in_progress","completed"]}},"required":["content","priority","status"]};
+const schema239 = {"description":"The agent's plan changed.","type":"object","properties":{"type":{"type":"string","const":"plan.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"entries":{"description":"All steps of the plan. They replace the earlier plan.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PlanEntry"}}},"required":["type","sessionId","seq","ts","turnId","entries"]};
+const schema244 = {"description":"A step of the agent's plan.","type":"object","properties":{"content":{"description":"Description of the step.","type":"string"},"priority":{"description":"Importance of the step.","type":"string","enum":["high","medium","low"]},"status":{"description":"Progress of the step.","type":"string","enum":["pending","in_progress","completed"]}},"required":["content","priority","status"]};
 
 function validate75(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -8319,7 +8338,7 @@ validate75.errors = [{instancePath:instancePath+"/entries/" + i0+"/priority",sch
 return false;
 }
 if(!(((data8 === "high") || (data8 === "medium")) || (data8 === "low"))){
-validate75.errors = [{instancePath:instancePath+"/entries/" + i0+"/priority",schemaPath:"spec://protocol/#/$defs/PlanEntry/properties/priority/enum",keyword:"enum",params:{allowedValues: schema243.properties.priority.enum},message:"must be equal to one of the allowed values"}];
+validate75.errors = [{instancePath:instancePath+"/entries/" + i0+"/priority",schemaPath:"spec://protocol/#/$defs/PlanEntry/properties/priority/enum",keyword:"enum",params:{allowedValues: schema244.properties.priority.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid7 = _errs22 === errors;
@@ -8336,7 +8355,7 @@ validate75.errors = [{instancePath:instancePath+"/entries/" + i0+"/status",schem
 return false;
 }
 if(!(((data9 === "pending") || (data9 === "in_progress")) || (data9 === "completed"))){
-validate75.errors = [{instancePath:instancePath+"/entries/" + i0+"/status",schemaPath:"spec://protocol/#/$defs/PlanEntry/properties/status/enum",keyword:"enum",params:{allowedValues: schema243.properties.status.enum},message:"must be equal to one of the allowed values"}];
+validate75.errors = [{instancePath:instancePath+"/entries/" + i0+"/status",schemaPath:"spec://protocol/#/$defs/PlanEntry/properties/status/enum",keyword:"enum",params:{allowedValues: schema244.properties.status.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid7 = _errs24 === errors;
@@ -8385,8 +8404,8 @@ validate75.errors = vErrors;
 return errors === 0;
 }
 
-const schema244 = {"description":"The commands that the agent understands changed.","type":"object","properties":{"type":{"type":"string","const":"commands.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"commands":{"description":"All commands that the agent understands. They replace the earlier ones.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AgentCommand"}}},"required":["type","sessionId","seq","ts","commands"]};
-const schema248 = {"description":"A command that an agent understands. Send it as a prompt of the form `/name …`.","type":"object","properties":{"name":{"description":"Name of the command, without the slash.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Explanation of the command.","type":"string"},"hint":{"description":"Description of the text that the command expects after its name.","type":"string"}},"required":["name","description"]};
+const schema245 = {"description":"The commands that the agent understands changed.","type":"object","properties":{"type":{"type":"string","const":"commands.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"commands":{"description":"All commands that the agent understands. They replace the earlier ones.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AgentCommand"}}},"required":["type","sessionId","seq","ts","commands"]};
+const schema249 = {"description":"A command that an agent understands. Send it as a prompt of the form `/name …`.","type":"object","properties":{"name":{"description":"Name of the command, without the slash.","type":"string","minLength":1,"maxLength":200},"description":{"description":"Explanation of the command.","type":"string"},"hint":{"description":"Description of the text that the command expects after its name.","type":"string"}},"required":["name","description"]};
 
 function validate76(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -8594,10 +8613,10 @@ validate76.errors = vErrors;
 return errors === 0;
 }
 
-const schema249 = {"description":"The agent's modes, options or sign-in state changed. Always carries all of them. `set_mode` and `set_option` change them.","type":"object","properties":{"type":{"type":"string","const":"settings.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"modes":{"description":"Available modes and the current one; null if the agent has no modes or has not reported any yet.","anyOf":[{"$ref":"spec://protocol/#/$defs/SessionModes"},{"type":"null"}]},"options":{"description":"All options with their current values.","type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionOption"}},"account":{"description":"Sign-in state. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/AgentAccount"},"userId":{"description":"User who made the change. Absent if the agent made it, or if it is the default of a project.","$ref":"spec://protocol/#/$defs/UserId"},"chosen":{"description":"Values that were chosen with this event, also if the agent had them before. The log of a session that is created with settings begins\nwith such an event, before the agent has reported any.","$ref":"spec://protocol/#/$defs/SettingValues"},"isReset":{"description":"True if the user has discarded all values that were chosen before.","type":"boolean"}},"required":["type","sessionId","seq","ts","modes","options"]};
-const schema257 = {"description":"Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in.","type":"object","properties":{"signedIn":{"description":"False if the agent has neither a key nor a sign-in.","type":"boolean"},"method":{"description":"The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`.","type":"string"},"email":{"description":"Email address of the account.","type":"string"},"organization":{"description":"Organization of the account.","type":"string"}},"required":["signedIn"]};
-const schema253 = {"description":"The modes that an agent can work in, and the current one.","type":"object","properties":{"currentModeId":{"description":"The `modeId` of the current mode.","type":"string"},"available":{"description":"All modes of the agent.","type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionMode"}}},"required":["currentModeId","available"]};
-const schema254 = {"description":"A mode that an agent can work in.","type":"object","properties":{"modeId":{"description":"ID of the mode.","type":"string","minLength":1,"maxLength":256},"name":{"description":"Label of the mode.","type":"string"},"description":{"description":"Explanation of the mode.","type":"string"}},"required":["modeId","name"]};
+const schema250 = {"description":"The agent's modes, options or sign-in state changed. Always carries all of them. `set_mode` and `set_option` change them.","type":"object","properties":{"type":{"type":"string","const":"settings.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"modes":{"description":"Available modes and the current one; null if the agent has no modes or has not reported any yet.","anyOf":[{"$ref":"spec://protocol/#/$defs/SessionModes"},{"type":"null"}]},"options":{"description":"All options with their current values.","type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionOption"}},"account":{"description":"Sign-in state. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/AgentAccount"},"userId":{"description":"User who made the change. Absent if the agent made it, or if it is the default of a project.","$ref":"spec://protocol/#/$defs/UserId"},"chosen":{"description":"Values that were chosen with this event, also if the agent had them before. The log of a session that is created with settings begins\nwith such an event, before the agent has reported any.","$ref":"spec://protocol/#/$defs/SettingValues"},"isReset":{"description":"True if the user has discarded all values that were chosen before.","type":"boolean"}},"required":["type","sessionId","seq","ts","modes","options"]};
+const schema258 = {"description":"Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in.","type":"object","properties":{"signedIn":{"description":"False if the agent has neither a key nor a sign-in.","type":"boolean"},"method":{"description":"The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`.","type":"string"},"email":{"description":"Email address of the account.","type":"string"},"organization":{"description":"Organization of the account.","type":"string"}},"required":["signedIn"]};
+const schema254 = {"description":"The modes that an agent can work in, and the current one.","type":"object","properties":{"currentModeId":{"description":"The `modeId` of the current mode.","type":"string"},"available":{"description":"All modes of the agent.","type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionMode"}}},"required":["currentModeId","available"]};
+const schema255 = {"description":"A mode that an agent can work in.","type":"object","properties":{"modeId":{"description":"ID of the mode.","type":"string","minLength":1,"maxLength":256},"name":{"description":"Label of the mode.","type":"string"},"description":{"description":"Explanation of the mode.","type":"string"}},"required":["modeId","name"]};
 
 function validate78(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -8728,8 +8747,8 @@ validate78.errors = vErrors;
 return errors === 0;
 }
 
-const schema255 = {"description":"A configurable option of an agent, for example its model.","type":"object","properties":{"optionId":{"description":"ID of the option.","type":"string","minLength":1,"maxLength":256},"name":{"description":"Label of the option.","type":"string"},"description":{"description":"Explanation of the option.","type":"string"},"category":{"description":"Purpose of the option: `mode`, `model`, `model_config`, `thought_level`, or a custom name that begins with `_`.","type":"string"},"kind":{"description":"`select` for one of several `choices`, `boolean` for on or off.","type":"string","enum":["select","boolean"]},"value":{"description":"Current value: the `value` of a choice for a `select`, else a boolean.","anyOf":[{"type":"string"},{"type":"boolean"}]},"choices":{"description":"Possible values of a `select`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionOptionChoice"}}},"required":["optionId","name","kind","value"]};
-const schema256 = {"description":"A value that an option can have.","type":"object","properties":{"value":{"description":"Value to set the option to.","type":"string"},"name":{"description":"Label of the choice.","type":"string"},"description":{"description":"Explanation of the choice.","type":"string"},"group":{"description":"Group heading for this choice.","type":"string"}},"required":["value","name"]};
+const schema256 = {"description":"A configurable option of an agent, for example its model.","type":"object","properties":{"optionId":{"description":"ID of the option.","type":"string","minLength":1,"maxLength":256},"name":{"description":"Label of the option.","type":"string"},"description":{"description":"Explanation of the option.","type":"string"},"category":{"description":"Purpose of the option: `mode`, `model`, `model_config`, `thought_level`, or a custom name that begins with `_`.","type":"string"},"kind":{"description":"`select` for one of several `choices`, `boolean` for on or off.","type":"string","enum":["select","boolean"]},"value":{"description":"Current value: the `value` of a choice for a `select`, else a boolean.","anyOf":[{"type":"string"},{"type":"boolean"}]},"choices":{"description":"Possible values of a `select`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionOptionChoice"}}},"required":["optionId","name","kind","value"]};
+const schema257 = {"description":"A value that an option can have.","type":"object","properties":{"value":{"description":"Value to set the option to.","type":"string"},"name":{"description":"Label of the choice.","type":"string"},"description":{"description":"Explanation of the choice.","type":"string"},"group":{"description":"Group heading for this choice.","type":"string"}},"required":["value","name"]};
 
 function validate80(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -8813,7 +8832,7 @@ validate80.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties
 return false;
 }
 if(!((data4 === "select") || (data4 === "boolean"))){
-validate80.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema255.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate80.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema256.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs9 === errors;
@@ -8993,8 +9012,8 @@ validate80.errors = vErrors;
 return errors === 0;
 }
 
-const schema259 = {"description":"Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other\nfields here fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"Values of options by option ID, for example `model`.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}}},"required":[]};
-const schema260 = {"description":"Text value of an agent's option.","type":"string","maxLength":4096};
+const schema260 = {"description":"Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other\nfields here fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"Values of options by option ID, for example `model`.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}}},"required":[]};
+const schema261 = {"description":"Text value of an agent's option.","type":"string","maxLength":4096};
 
 function validate82(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -9461,8 +9480,8 @@ validate77.errors = vErrors;
 return errors === 0;
 }
 
-const schema261 = {"description":"Usage of the turn so far.","type":"object","properties":{"type":{"type":"string","const":"usage.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"inputTokens":{"description":"Input tokens used so far, including cached ones.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens used so far, including those of the agent's reasoning.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"models":{"description":"Usage so far by model, as in `TurnUsage`. Absent if the agent does not report it.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelUsage"},"maxItems":50},"cost":{"description":"Cost so far. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Cost"},"context":{"description":"Current size of the agent's context. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/ContextSize"},"meteredByProxy":{"description":"True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition\nto the agent's report. Absent if the agent has reported all of them.","type":"boolean"},"creditsReserved":{"description":"Credits reserved for the turn. Absent if the turn is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"creditsSpent":{"description":"Credits spent so far. Absent if the turn is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price so far of a turn that is not charged, as in `TurnUsage`.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["type","sessionId","seq","ts","turnId","inputTokens","outputTokens"]};
-const schema270 = {"description":"Size of the conversation that an agent's model reads, in tokens.","type":"object","properties":{"used":{"description":"Tokens in the context after the latest request to the model. Decreases when the agent compacts the conversation.","$ref":"spec://protocol/#/$defs/Count"},"size":{"description":"Tokens that the context can hold.","type":"integer","minimum":1}},"required":["used","size"]};
+const schema262 = {"description":"Usage of the turn so far.","type":"object","properties":{"type":{"type":"string","const":"usage.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"inputTokens":{"description":"Input tokens used so far, including cached ones.","$ref":"spec://protocol/#/$defs/Count"},"outputTokens":{"description":"Output tokens used so far, including those of the agent's reasoning.","$ref":"spec://protocol/#/$defs/Count"},"cachedInputTokens":{"description":"Number of the input tokens that the model provider read from its cache. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/Count"},"cacheWriteTokens":{"description":"Number of the input tokens that the model provider wrote to its cache. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Count"},"models":{"description":"Usage so far by model, as in `TurnUsage`. Absent if the agent does not report it.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelUsage"},"maxItems":50},"cost":{"description":"Cost so far. Absent if the agent reports none.","$ref":"spec://protocol/#/$defs/Cost"},"context":{"description":"Current size of the agent's context. Absent if the agent does not report it.","$ref":"spec://protocol/#/$defs/ContextSize"},"meteredByProxy":{"description":"True if the key proxy has counted the tokens in the provider's responses. False if it has counted only those of commands, in addition\nto the agent's report. Absent if the agent has reported all of them.","type":"boolean"},"creditsReserved":{"description":"Credits reserved for the turn. Absent if the turn is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"creditsSpent":{"description":"Credits spent so far. Absent if the turn is not charged.","$ref":"spec://protocol/#/$defs/Decimal"},"unchargedCredits":{"description":"Price so far of a turn that is not charged, as in `TurnUsage`.","$ref":"spec://protocol/#/$defs/Decimal"}},"required":["type","sessionId","seq","ts","turnId","inputTokens","outputTokens"]};
+const schema271 = {"description":"Size of the conversation that an agent's model reads, in tokens.","type":"object","properties":{"used":{"description":"Tokens in the context after the latest request to the model. Decreases when the agent compacts the conversation.","$ref":"spec://protocol/#/$defs/Count"},"size":{"description":"Tokens that the context can hold.","type":"integer","minimum":1}},"required":["used","size"]};
 
 function validate87(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -9903,9 +9922,9 @@ validate84.errors = vErrors;
 return errors === 0;
 }
 
-const schema275 = {"description":"A file of the workspace was created, modified or deleted. Not reported are files in the tool folders `.git`,\n`node_modules`, `.venv`, `__pycache__` and `.cache`, and in folders that a `.gitignore` file excludes.\n`files_skipped` counts the files whose versions could not be stored. Files that were in the workspace before the first turn,\nfor example those of a cloned repository, and files in a folder that is no longer excluded, are reported when a turn changes them.","type":"object","properties":{"type":{"type":"string","const":"file_changed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"description":"Version of the file. For a deleted file, its last version.","$ref":"spec://protocol/#/$defs/Iteration"},"size":{"description":"Size in bytes; 0 for a deleted file.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"description":"SHA-256 hash of this version. For a deleted file, that of its last version.","$ref":"spec://protocol/#/$defs/ContentHash"},"change":{"description":"Kind of change.","type":"string","enum":["created","modified","deleted"]},"baseline":{"description":"Version before this change. Present if no event has reported it.","$ref":"spec://protocol/#/$defs/FileBaseline"},"earlier":{"description":"State of a created file before the turn. Absent if the gateway has not recorded it.\n- `absent`: the file did not exist. A rewind deletes it.\n- `unknown`: the file may have existed without a version, for example in an ignored folder. A rewind keeps it.","type":"string","enum":["absent","unknown"]}},"required":["type","sessionId","seq","ts","turnId","path","iteration","size","hash","change"]};
-const schema280 = {"description":"Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the\npath is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.","type":"string","maxLength":4096};
-const schema284 = {"description":"Version of a file that no event of its own has reported, because the file was placed in the workspace outside of a turn. Its number is\none less than `iteration`, or `iteration` if the file was deleted.","type":"object","properties":{"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"description":"SHA-256 hash of the content.","$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["size","hash"]};
+const schema276 = {"description":"A file of the workspace was created, modified or deleted. Not reported are files in the tool folders `.git`,\n`node_modules`, `.venv`, `__pycache__` and `.cache`, and in folders that a `.gitignore` file excludes.\n`files_skipped` counts the files whose versions could not be stored. Files that were in the workspace before the first turn,\nfor example those of a cloned repository, and files in a folder that is no longer excluded, are reported when a turn changes them.","type":"object","properties":{"type":{"type":"string","const":"file_changed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"description":"Version of the file. For a deleted file, its last version.","$ref":"spec://protocol/#/$defs/Iteration"},"size":{"description":"Size in bytes; 0 for a deleted file.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"description":"SHA-256 hash of this version. For a deleted file, that of its last version.","$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"description":"Type of this version. Absent for a deleted file.","$ref":"spec://protocol/#/$defs/FileMode"},"change":{"description":"Kind of change. A file is also modified if only its mode has changed.","type":"string","enum":["created","modified","deleted"]},"baseline":{"description":"Version before this change. Present if no event has reported it.","$ref":"spec://protocol/#/$defs/FileBaseline"},"earlier":{"description":"State of a created file before the turn. Absent if the gateway has not recorded it.\n- `absent`: the file did not exist. A rewind deletes it.\n- `unknown`: the file may have existed without a version, for example in an ignored folder. A rewind keeps it.","type":"string","enum":["absent","unknown"]}},"required":["type","sessionId","seq","ts","turnId","path","iteration","size","hash","change"]};
+const schema281 = {"description":"Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the\npath is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.","type":"string","maxLength":4096};
+const schema286 = {"description":"Version of a file that no event of its own has reported, because the file was placed in the workspace outside of a turn. Its number is\none less than `iteration`, or `iteration` if the file was deleted.","type":"object","properties":{"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"description":"SHA-256 hash of the content.","$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"}},"required":["size","hash"]};
 
 function validate90(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -9960,6 +9979,24 @@ var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.mode !== undefined){
+let data2 = data.mode;
+const _errs7 = errors;
+if(typeof data2 !== "string"){
+validate90.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data2 === "file") || (data2 === "executable")) || (data2 === "link"))){
+validate90.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/enum",keyword:"enum",params:{allowedValues: schema45.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -10184,15 +10221,15 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.change !== undefined){
-let data9 = data.change;
+if(data.mode !== undefined){
+let data9 = data.mode;
 const _errs27 = errors;
 if(typeof data9 !== "string"){
-validate89.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate89.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data9 === "created") || (data9 === "modified")) || (data9 === "deleted"))){
-validate89.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/enum",keyword:"enum",params:{allowedValues: schema275.properties.change.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data9 === "file") || (data9 === "executable")) || (data9 === "link"))){
+validate89.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/enum",keyword:"enum",params:{allowedValues: schema45.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs27 === errors;
@@ -10201,33 +10238,51 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.baseline !== undefined){
-const _errs29 = errors;
-if(!(validate90(data.baseline, {instancePath:instancePath+"/baseline",parentData:data,parentDataProperty:"baseline",rootData}))){
-vErrors = vErrors === null ? validate90.errors : vErrors.concat(validate90.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs29 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.earlier !== undefined){
-let data11 = data.earlier;
+if(data.change !== undefined){
+let data10 = data.change;
 const _errs30 = errors;
-if(typeof data11 !== "string"){
-validate89.errors = [{instancePath:instancePath+"/earlier",schemaPath:"#/properties/earlier/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(typeof data10 !== "string"){
+validate89.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data11 === "absent") || (data11 === "unknown"))){
-validate89.errors = [{instancePath:instancePath+"/earlier",schemaPath:"#/properties/earlier/enum",keyword:"enum",params:{allowedValues: schema275.properties.earlier.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data10 === "created") || (data10 === "modified")) || (data10 === "deleted"))){
+validate89.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/enum",keyword:"enum",params:{allowedValues: schema276.properties.change.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.baseline !== undefined){
+const _errs32 = errors;
+if(!(validate90(data.baseline, {instancePath:instancePath+"/baseline",parentData:data,parentDataProperty:"baseline",rootData}))){
+vErrors = vErrors === null ? validate90.errors : vErrors.concat(validate90.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs32 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.earlier !== undefined){
+let data12 = data.earlier;
+const _errs33 = errors;
+if(typeof data12 !== "string"){
+validate89.errors = [{instancePath:instancePath+"/earlier",schemaPath:"#/properties/earlier/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data12 === "absent") || (data12 === "unknown"))){
+validate89.errors = [{instancePath:instancePath+"/earlier",schemaPath:"#/properties/earlier/enum",keyword:"enum",params:{allowedValues: schema276.properties.earlier.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs33 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -10251,7 +10306,7 @@ validate89.errors = vErrors;
 return errors === 0;
 }
 
-const schema287 = {"description":"The agent is still starting. Sent about once a second while the agent's program writes to its standard error, less\noften the longer the start takes, and occasionally while the program is silent.","type":"object","properties":{"type":{"type":"string","const":"agent.starting"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn that waits for the agent. Absent if none does.","$ref":"spec://protocol/#/$defs/TurnId"},"elapsedMs":{"description":"Time since the start began, in milliseconds.","$ref":"spec://protocol/#/$defs/Count"},"output":{"description":"Newest lines that the program has written to its standard error since the last event of this type, without secrets\nand paths. Absent if it has written none.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","elapsedMs"]};
+const schema290 = {"description":"The agent is still starting. Sent about once a second while the agent's program writes to its standard error, less\noften the longer the start takes, and occasionally while the program is silent.","type":"object","properties":{"type":{"type":"string","const":"agent.starting"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn that waits for the agent. Absent if none does.","$ref":"spec://protocol/#/$defs/TurnId"},"elapsedMs":{"description":"Time since the start began, in milliseconds.","$ref":"spec://protocol/#/$defs/Count"},"output":{"description":"Newest lines that the program has written to its standard error since the last event of this type, without secrets\nand paths. Absent if it has written none.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","elapsedMs"]};
 
 function validate92(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -10435,7 +10490,7 @@ validate92.errors = vErrors;
 return errors === 0;
 }
 
-const schema294 = {"description":"The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.\nSent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.","type":"object","properties":{"type":{"type":"string","const":"agent.retrying"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"reason":{"description":"Cause of the wait.\n- `overloaded`: the endpoint is overloaded or temporarily unavailable.\n- `rate_limited`: the agent's key has reached a rate limit.","type":"string","enum":["overloaded","rate_limited"]},"retryAt":{"description":"Time at which the agent sends its request again, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"message":{"description":"Explanation given by the endpoint. Absent if it gave none.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","turnId","reason","retryAt"]};
+const schema297 = {"description":"The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.\nSent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.","type":"object","properties":{"type":{"type":"string","const":"agent.retrying"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"reason":{"description":"Cause of the wait.\n- `overloaded`: the endpoint is overloaded or temporarily unavailable.\n- `rate_limited`: the agent's key has reached a rate limit.","type":"string","enum":["overloaded","rate_limited"]},"retryAt":{"description":"Time at which the agent sends its request again, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"message":{"description":"Explanation given by the endpoint. Absent if it gave none.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","turnId","reason","retryAt"]};
 
 function validate93(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -10567,7 +10622,7 @@ validate93.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/properti
 return false;
 }
 if(!((data5 === "overloaded") || (data5 === "rate_limited"))){
-validate93.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/properties/reason/enum",keyword:"enum",params:{allowedValues: schema294.properties.reason.enum},message:"must be equal to one of the allowed values"}];
+validate93.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/properties/reason/enum",keyword:"enum",params:{allowedValues: schema297.properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -10637,9 +10692,9 @@ validate93.errors = vErrors;
 return errors === 0;
 }
 
-const schema301 = {"description":"A user changed the text of a queued turn, moved it, or withdrew it.","type":"object","properties":{"type":{"type":"string","const":"queue.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"order":{"description":"IDs of the queued turns after the change, in the order in which they will run.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TurnId"}},"changed":{"description":"The turn whose text was changed. Absent if no text was changed.","$ref":"spec://protocol/#/$defs/ChangedTurn"},"withdrawn":{"description":"The turn that was withdrawn. Absent if none was.","$ref":"spec://protocol/#/$defs/TurnId"},"userId":{"description":"User who made the change.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","order","userId"]};
-const schema306 = {"description":"New text of a queued turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"The new prompt.","$ref":"spec://protocol/#/$defs/Prompt"}},"required":["turnId","text"]};
-const schema308 = {"description":"Text that a user sends to an agent.","type":"string","minLength":1,"maxLength":100000};
+const schema304 = {"description":"A user changed the text of a queued turn, moved it, or withdrew it.","type":"object","properties":{"type":{"type":"string","const":"queue.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"order":{"description":"IDs of the queued turns after the change, in the order in which they will run.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TurnId"}},"changed":{"description":"The turn whose text was changed. Absent if no text was changed.","$ref":"spec://protocol/#/$defs/ChangedTurn"},"withdrawn":{"description":"The turn that was withdrawn. Absent if none was.","$ref":"spec://protocol/#/$defs/TurnId"},"userId":{"description":"User who made the change.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","order","userId"]};
+const schema309 = {"description":"New text of a queued turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"The new prompt.","$ref":"spec://protocol/#/$defs/Prompt"}},"required":["turnId","text"]};
+const schema311 = {"description":"Text that a user sends to an agent.","type":"string","minLength":1,"maxLength":100000};
 
 function validate95(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -10939,8 +10994,8 @@ validate94.errors = vErrors;
 return errors === 0;
 }
 
-const schema311 = {"description":"The turn changed files whose versions could not be stored. The next turn stores them if it can.","type":"object","properties":{"type":{"type":"string","const":"files_skipped"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"count":{"description":"Number of files, as far as they were counted.","type":"integer","minimum":1},"reason":{"$ref":"spec://protocol/#/$defs/SkippedReason"}},"required":["type","sessionId","seq","ts","turnId","count","reason"]};
-const schema316 = {"description":"Reason why versions of files were not stored.\n- `files`: the workspace has more than `workspaceFiles` files, or more than twice as many folders.\n- `bytes`: the turn changed more than `turnVersionBytes`.\n- `unreadable`: the gateway has no permission to read the files, or they are sparse files with more than 1 GiB of holes.\n- `storage`: the versions could not be written, for example because the disk is full.\n- `stopped`: the turn was stopped or the gateway shut down before all files were checked.","anyOf":[{"type":"string"},{"type":"string","const":"files"},{"type":"string","const":"bytes"},{"type":"string","const":"unreadable"},{"type":"string","const":"storage"},{"type":"string","const":"stopped"}]};
+const schema314 = {"description":"The turn changed files whose versions could not be stored. The next turn stores them if it can.","type":"object","properties":{"type":{"type":"string","const":"files_skipped"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"count":{"description":"Number of files, as far as they were counted.","type":"integer","minimum":1},"reason":{"$ref":"spec://protocol/#/$defs/SkippedReason"}},"required":["type","sessionId","seq","ts","turnId","count","reason"]};
+const schema319 = {"description":"Reason why versions of files were not stored.\n- `files`: the workspace has more than `workspaceFiles` files, or more than twice as many folders.\n- `bytes`: the turn changed more than `turnVersionBytes`.\n- `unreadable`: the gateway has no permission to read the files, or they are sparse files with more than 1 GiB of holes.\n- `storage`: the versions could not be written, for example because the disk is full.\n- `stopped`: the turn was stopped or the gateway shut down before all files were checked.","anyOf":[{"type":"string"},{"type":"string","const":"files"},{"type":"string","const":"bytes"},{"type":"string","const":"unreadable"},{"type":"string","const":"storage"},{"type":"string","const":"stopped"}]};
 
 function validate97(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11273,7 +11328,7 @@ validate97.errors = vErrors;
 return errors === 0;
 }
 
-const schema317 = {"description":"A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it.","type":"object","properties":{"type":{"type":"string","const":"subagent.text"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"parentToolCallId":{"description":"Tool call that started the sub-agent, as in `tool_call_start`.","$ref":"spec://protocol/#/$defs/ToolCallId"},"kind":{"description":"`message` for text that the sub-agent writes, `thought` for its reasoning.","type":"string","enum":["message","thought"]},"text":{"description":"Text to append to the sub-agent's message or reasoning.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","parentToolCallId","kind","text"]};
+const schema320 = {"description":"A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it.","type":"object","properties":{"type":{"type":"string","const":"subagent.text"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"parentToolCallId":{"description":"Tool call that started the sub-agent, as in `tool_call_start`.","$ref":"spec://protocol/#/$defs/ToolCallId"},"kind":{"description":"`message` for text that the sub-agent writes, `thought` for its reasoning.","type":"string","enum":["message","thought"]},"text":{"description":"Text to append to the sub-agent's message or reasoning.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","parentToolCallId","kind","text"]};
 
 function validate98(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11433,7 +11488,7 @@ validate98.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties
 return false;
 }
 if(!((data6 === "message") || (data6 === "thought"))){
-validate98.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema317.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate98.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema320.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs18 === errors;
@@ -11471,7 +11526,7 @@ validate98.errors = vErrors;
 return errors === 0;
 }
 
-const schema323 = {"description":"The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.\nA notice from outside of a turn is sent in the next turn.","type":"object","properties":{"type":{"type":"string","const":"agent.notice"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"severity":{"description":"Importance of the notice. An `error` does not end the turn.","type":"string","enum":["info","warning","error"]},"title":{"description":"Summary in plain text.","type":"string"},"description":{"description":"Details or advice in plain text.","type":"string"},"code":{"description":"Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a\nconnection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one\nwithout `host` for all further ones.","type":"string"},"host":{"description":"The destination of a rejected connection, as `host:port`.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","severity","title"]};
+const schema326 = {"description":"The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.\nA notice from outside of a turn is sent in the next turn.","type":"object","properties":{"type":{"type":"string","const":"agent.notice"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"severity":{"description":"Importance of the notice. An `error` does not end the turn.","type":"string","enum":["info","warning","error"]},"title":{"description":"Summary in plain text.","type":"string"},"description":{"description":"Details or advice in plain text.","type":"string"},"code":{"description":"Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a\nconnection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one\nwithout `host` for all further ones.","type":"string"},"host":{"description":"The destination of a rejected connection, as `host:port`.","type":"string"}},"required":["type","sessionId","seq","ts","turnId","severity","title"]};
 
 function validate99(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11603,7 +11658,7 @@ validate99.errors = [{instancePath:instancePath+"/severity",schemaPath:"#/proper
 return false;
 }
 if(!(((data5 === "info") || (data5 === "warning")) || (data5 === "error"))){
-validate99.errors = [{instancePath:instancePath+"/severity",schemaPath:"#/properties/severity/enum",keyword:"enum",params:{allowedValues: schema323.properties.severity.enum},message:"must be equal to one of the allowed values"}];
+validate99.errors = [{instancePath:instancePath+"/severity",schemaPath:"#/properties/severity/enum",keyword:"enum",params:{allowedValues: schema326.properties.severity.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -11679,7 +11734,7 @@ validate99.errors = vErrors;
 return errors === 0;
 }
 
-const schema328 = {"description":"Reports whether a newly started agent knows the session's earlier conversation. Sent in the agent's first turn, before\nits output. Not sent if there is no earlier conversation.","type":"object","properties":{"type":{"type":"string","const":"context.restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"how":{"description":"Source of the agent's knowledge about the conversation.\n- `loaded`: the agent has reopened its former session, including its own work there.\n- `retold`: the agent has a new session, and its prompt includes the newest messages of the conversation.\n- `lost`: the agent does not know the conversation.","type":"string","enum":["loaded","retold","lost"]},"messages":{"description":"Number of messages included in the prompt; 0 unless `how` is `retold`.","$ref":"spec://protocol/#/$defs/Count"},"leftOut":{"description":"Number of older messages that the agent did not receive because they exceed `retoldBytes`. Absent if `how` is\n`loaded`, or if the log could not be read.","$ref":"spec://protocol/#/$defs/Count"},"reason":{"description":"Reason why the agent did not reopen its former session, or why the conversation is lost.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","turnId","how","messages"]};
+const schema331 = {"description":"Reports whether a newly started agent knows the session's earlier conversation. Sent in the agent's first turn, before\nits output. Not sent if there is no earlier conversation.","type":"object","properties":{"type":{"type":"string","const":"context.restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"how":{"description":"Source of the agent's knowledge about the conversation.\n- `loaded`: the agent has reopened its former session, including its own work there.\n- `retold`: the agent has a new session, and its prompt includes the newest messages of the conversation.\n- `lost`: the agent does not know the conversation.","type":"string","enum":["loaded","retold","lost"]},"messages":{"description":"Number of messages included in the prompt; 0 unless `how` is `retold`.","$ref":"spec://protocol/#/$defs/Count"},"leftOut":{"description":"Number of older messages that the agent did not receive because they exceed `retoldBytes`. Absent if `how` is\n`loaded`, or if the log could not be read.","$ref":"spec://protocol/#/$defs/Count"},"reason":{"description":"Reason why the agent did not reopen its former session, or why the conversation is lost.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","turnId","how","messages"]};
 
 function validate100(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11811,7 +11866,7 @@ validate100.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties
 return false;
 }
 if(!(((data5 === "loaded") || (data5 === "retold")) || (data5 === "lost"))){
-validate100.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties/how/enum",keyword:"enum",params:{allowedValues: schema328.properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate100.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties/how/enum",keyword:"enum",params:{allowedValues: schema331.properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -11904,7 +11959,7 @@ validate100.errors = vErrors;
 return errors === 0;
 }
 
-const schema336 = {"description":"An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. The next\nstart of the agent tries the server again.","type":"object","properties":{"type":{"type":"string","const":"mcp_server.failed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"name":{"description":"Name of the server.","type":"string"},"reason":{"description":"Cause of the failure.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","turnId","name","reason"]};
+const schema339 = {"description":"An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. The next\nstart of the agent tries the server again.","type":"object","properties":{"type":{"type":"string","const":"mcp_server.failed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"name":{"description":"Name of the server.","type":"string"},"reason":{"description":"Cause of the failure.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","turnId","name","reason"]};
 
 function validate101(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12078,7 +12133,7 @@ validate101.errors = vErrors;
 return errors === 0;
 }
 
-const schema342 = {"description":"A user restored a file to an earlier version, by itself or with the whole session. See `session_rewound`.","type":"object","properties":{"type":{"type":"string","const":"file_restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"description":"Number of the new version, which has the content of the earlier one. For a deleted file, its last version.","$ref":"spec://protocol/#/$defs/Iteration"},"size":{"description":"Size in bytes; 0 for a deleted file.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"description":"SHA-256 hash of this version. For a deleted file, that of its last version.","$ref":"spec://protocol/#/$defs/ContentHash"},"change":{"description":"Kind of change. A file is deleted if it did not exist at that time.","type":"string","enum":["created","modified","deleted"]},"baseline":{"description":"Version before this change. Present if no event has reported it.","$ref":"spec://protocol/#/$defs/FileBaseline"},"userId":{"description":"User who restored the file.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","path","iteration","size","hash","change","userId"]};
+const schema345 = {"description":"A user restored a file to an earlier version, by itself or with the whole session. See `session_rewound`.","type":"object","properties":{"type":{"type":"string","const":"file_restored"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"description":"Number of the new version, which has the content of the earlier one. For a deleted file, its last version.","$ref":"spec://protocol/#/$defs/Iteration"},"size":{"description":"Size in bytes; 0 for a deleted file.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"description":"SHA-256 hash of this version. For a deleted file, that of its last version.","$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"description":"Type of this version. Absent for a deleted file.","$ref":"spec://protocol/#/$defs/FileMode"},"change":{"description":"Kind of change. A file is deleted if it did not exist at that time.","type":"string","enum":["created","modified","deleted"]},"baseline":{"description":"Version before this change. Present if no event has reported it.","$ref":"spec://protocol/#/$defs/FileBaseline"},"userId":{"description":"User who restored the file.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","path","iteration","size","hash","change","userId"]};
 
 function validate102(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12265,15 +12320,15 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.change !== undefined){
-let data8 = data.change;
+if(data.mode !== undefined){
+let data8 = data.mode;
 const _errs24 = errors;
 if(typeof data8 !== "string"){
-validate102.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate102.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data8 === "created") || (data8 === "modified")) || (data8 === "deleted"))){
-validate102.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/enum",keyword:"enum",params:{allowedValues: schema342.properties.change.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data8 === "file") || (data8 === "executable")) || (data8 === "link"))){
+validate102.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/enum",keyword:"enum",params:{allowedValues: schema45.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs24 === errors;
@@ -12282,30 +12337,47 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.change !== undefined){
+let data9 = data.change;
+const _errs27 = errors;
+if(typeof data9 !== "string"){
+validate102.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data9 === "created") || (data9 === "modified")) || (data9 === "deleted"))){
+validate102.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/enum",keyword:"enum",params:{allowedValues: schema345.properties.change.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs27 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.baseline !== undefined){
-const _errs26 = errors;
+const _errs29 = errors;
 if(!(validate90(data.baseline, {instancePath:instancePath+"/baseline",parentData:data,parentDataProperty:"baseline",rootData}))){
 vErrors = vErrors === null ? validate90.errors : vErrors.concat(validate90.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs26 === errors;
+var valid0 = _errs29 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.userId !== undefined){
-let data10 = data.userId;
-const _errs27 = errors;
-const _errs28 = errors;
-if(errors === _errs28){
-if(typeof data10 === "string"){
-if(data10.length > 255 && func3(data10) > 255){
+let data11 = data.userId;
+const _errs30 = errors;
+const _errs31 = errors;
+if(errors === _errs31){
+if(typeof data11 === "string"){
+if(data11.length > 255 && func3(data11) > 255){
 validate102.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data10.length < 1){
+if(data11.length < 1){
 validate102.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -12316,10 +12388,11 @@ validate102.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://pr
 return false;
 }
 }
-var valid0 = _errs27 === errors;
+var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -12342,7 +12415,7 @@ validate102.errors = vErrors;
 return errors === 0;
 }
 
-const schema351 = {"description":"A user rewound turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits\nthem. A `file_restored` follows for each file that has changed since.","type":"object","properties":{"type":{"type":"string","const":"session_rewound"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"fromTurnId":{"description":"First turn that was rewound.","$ref":"spec://protocol/#/$defs/TurnId"},"afterSeq":{"description":"`seq` of the last event before that turn; 0 if there is none.","$ref":"spec://protocol/#/$defs/Count"},"filesLeft":{"description":"Number of files that keep their content, because the earlier one is unknown or not stored. Absent if there are none.","type":"integer","minimum":1},"pathsLeft":{"description":"Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WorkspacePath"}},"checkpoint":{"description":"Checkpoint that the repository of the workspace was restored to. Absent if the turn had none.","$ref":"spec://protocol/#/$defs/GitObjectId"},"userId":{"description":"User who rewound the turns.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","fromTurnId","afterSeq","userId"]};
+const schema355 = {"description":"A user rewound turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits\nthem. A `file_restored` follows for each file that has changed since.","type":"object","properties":{"type":{"type":"string","const":"session_rewound"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"fromTurnId":{"description":"First turn that was rewound.","$ref":"spec://protocol/#/$defs/TurnId"},"afterSeq":{"description":"`seq` of the last event before that turn; 0 if there is none.","$ref":"spec://protocol/#/$defs/Count"},"filesLeft":{"description":"Number of files that keep their content, because the earlier one is unknown or not stored. Absent if there are none.","type":"integer","minimum":1},"pathsLeft":{"description":"Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WorkspacePath"}},"checkpoint":{"description":"Checkpoint that the repository of the workspace is restored to. Absent if the turn had none. If git fails, `checkpoint.failed` follows.","$ref":"spec://protocol/#/$defs/GitObjectId"},"userId":{"description":"User who rewound the turns.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","fromTurnId","afterSeq","userId"]};
 
 function validate104(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12618,8 +12691,8 @@ validate104.errors = vErrors;
 return errors === 0;
 }
 
-const schema360 = {"description":"The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent\nfor workspaces that are git repositories.","type":"object","properties":{"type":{"type":"string","const":"checkpoint.created"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn before or after which it was taken. Absent between turns.","$ref":"spec://protocol/#/$defs/TurnId"},"moment":{"description":"Occasion of the checkpoint. `other` is a new clone, a review, a commit or a rewind.","type":"string","enum":["before_turn","after_turn","other"]},"checkpoint":{"description":"ID of the checkpoint. Equal states have equal IDs.","$ref":"spec://protocol/#/$defs/GitObjectId"},"tree":{"description":"Tree of the working files.","$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"description":"Commit that was checked out; null if the branch has no commit yet.","anyOf":[{"$ref":"spec://protocol/#/$defs/GitObjectId"},{"type":"null"}]},"branch":{"description":"Branch that was checked out. Absent if HEAD was detached.","type":"string"},"skipped":{"description":"Paths that it does not contain, at most `rewindPaths`. Absent if there are none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/SkippedPath"}}},"required":["type","sessionId","seq","ts","moment","checkpoint","tree","head"]};
-const schema368 = {"description":"A path that a checkpoint does not contain.","type":"object","properties":{"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"reason":{"description":"`size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule.","type":"string","enum":["size","repository"]}},"required":["path","reason"]};
+const schema364 = {"description":"The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent\nfor workspaces that are git repositories.","type":"object","properties":{"type":{"type":"string","const":"checkpoint.created"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn before or after which it was taken. Absent between turns.","$ref":"spec://protocol/#/$defs/TurnId"},"moment":{"description":"Occasion of the checkpoint. `other` is a new clone, a review, a commit or a rewind.","type":"string","enum":["before_turn","after_turn","other"]},"checkpoint":{"description":"ID of the checkpoint. Equal states have equal IDs.","$ref":"spec://protocol/#/$defs/GitObjectId"},"tree":{"description":"Tree of the working files.","$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"description":"Commit that was checked out; null if the branch has no commit yet.","anyOf":[{"$ref":"spec://protocol/#/$defs/GitObjectId"},{"type":"null"}]},"branch":{"description":"Branch that was checked out. Absent if HEAD was detached.","type":"string"},"skipped":{"description":"Paths that it does not contain, at most `rewindPaths`. Absent if there are none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/SkippedPath"}}},"required":["type","sessionId","seq","ts","moment","checkpoint","tree","head"]};
+const schema372 = {"description":"A path that a checkpoint does not contain.","type":"object","properties":{"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"reason":{"description":"`size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule.","type":"string","enum":["size","repository"]}},"required":["path","reason"]};
 
 function validate106(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12662,7 +12735,7 @@ validate106.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/propert
 return false;
 }
 if(!((data1 === "size") || (data1 === "repository"))){
-validate106.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/properties/reason/enum",keyword:"enum",params:{allowedValues: schema368.properties.reason.enum},message:"must be equal to one of the allowed values"}];
+validate106.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/properties/reason/enum",keyword:"enum",params:{allowedValues: schema372.properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -12813,7 +12886,7 @@ validate105.errors = [{instancePath:instancePath+"/moment",schemaPath:"#/propert
 return false;
 }
 if(!(((data5 === "before_turn") || (data5 === "after_turn")) || (data5 === "other"))){
-validate105.errors = [{instancePath:instancePath+"/moment",schemaPath:"#/properties/moment/enum",keyword:"enum",params:{allowedValues: schema360.properties.moment.enum},message:"must be equal to one of the allowed values"}];
+validate105.errors = [{instancePath:instancePath+"/moment",schemaPath:"#/properties/moment/enum",keyword:"enum",params:{allowedValues: schema364.properties.moment.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -13005,7 +13078,7 @@ validate105.errors = vErrors;
 return errors === 0;
 }
 
-const schema370 = {"description":"A checkpoint could not be taken. The turn is not affected. A rewind to this point restores the versions of files only.","type":"object","properties":{"type":{"type":"string","const":"checkpoint.failed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn before or after which it was to be taken. Absent between turns.","$ref":"spec://protocol/#/$defs/TurnId"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","message"]};
+const schema374 = {"description":"A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the\nversions of files only.","type":"object","properties":{"type":{"type":"string","const":"checkpoint.failed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn before or after which it was to be taken. Absent between turns.","$ref":"spec://protocol/#/$defs/TurnId"},"message":{"$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","message"]};
 
 function validate108(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13166,7 +13239,7 @@ validate108.errors = vErrors;
 return errors === 0;
 }
 
-const schema376 = {"description":"A user has committed files of the workspace.","type":"object","properties":{"type":{"type":"string","const":"commit.created"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"subject":{"description":"First line of the commit's message.","type":"string"},"userId":{"description":"User who made the commit.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","subject","userId"]};
+const schema380 = {"description":"A user has committed files of the workspace.","type":"object","properties":{"type":{"type":"string","const":"commit.created"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"subject":{"description":"First line of the commit's message.","type":"string"},"userId":{"description":"User who made the commit.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","subject","userId"]};
 
 function validate109(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13343,7 +13416,7 @@ validate109.errors = vErrors;
 return errors === 0;
 }
 
-const schema382 = {"description":"A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that.","type":"object","properties":{"type":{"type":"string","const":"commit.delivered"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery; see `DeliveryKind`.","type":"string","enum":["branch","merge","apply","push"]},"branch":{"description":"Branch that has the commit now. Absent for `apply`.","type":"string"},"userId":{"description":"User who delivered the commit.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","how","userId"]};
+const schema386 = {"description":"A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that.","type":"object","properties":{"type":{"type":"string","const":"commit.delivered"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery; see `DeliveryKind`.","type":"string","enum":["branch","merge","apply","push"]},"branch":{"description":"Branch that has the commit now. Absent for `apply`.","type":"string"},"userId":{"description":"User who delivered the commit.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","commit","how","userId"]};
 
 function validate110(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13472,7 +13545,7 @@ validate110.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties
 return false;
 }
 if(!((((data5 === "branch") || (data5 === "merge")) || (data5 === "apply")) || (data5 === "push"))){
-validate110.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties/how/enum",keyword:"enum",params:{allowedValues: schema382.properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate110.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties/how/enum",keyword:"enum",params:{allowedValues: schema386.properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -13538,9 +13611,9 @@ validate110.errors = vErrors;
 return errors === 0;
 }
 
-const schema388 = {"description":"The session's pull request was created, or its commit, title, state or checks have changed.","type":"object","properties":{"type":{"type":"string","const":"pull_request.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"pullRequest":{"$ref":"spec://protocol/#/$defs/SessionPullRequest"}},"required":["type","sessionId","seq","ts","pullRequest"]};
-const schema392 = {"description":"The pull request of a session. GitLab calls it a merge request.","type":"object","properties":{"number":{"description":"Number within the repository.","type":"integer","minimum":1},"url":{"description":"Page of the pull request.","type":"string"},"title":{"description":"Title of the pull request.","type":"string"},"state":{"description":"Whether it is open, or how it has ended.","type":"string","enum":["open","closed","merged"]},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean"},"head":{"description":"Branch with the changes.","type":"string"},"base":{"description":"Branch that the changes are for.","type":"string"},"commit":{"description":"Newest commit of `head`.","$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"description":"Checks of that commit.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PullRequestCheck"}}},"required":["number","url","title","state","draft","head","base","commit","checks"]};
-const schema394 = {"description":"A check of the newest commit of a pull request, such as a job of CI.","type":"object","properties":{"name":{"description":"Name of the check.","type":"string"},"state":{"description":"Result of the check.","type":"string","enum":["pending","passed","failed","skipped"]},"url":{"description":"Page with the details. Absent if it has none.","type":"string"}},"required":["name","state"]};
+const schema392 = {"description":"The session's pull request was created, or its commit, title, state or checks have changed.","type":"object","properties":{"type":{"type":"string","const":"pull_request.updated"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"pullRequest":{"$ref":"spec://protocol/#/$defs/SessionPullRequest"}},"required":["type","sessionId","seq","ts","pullRequest"]};
+const schema396 = {"description":"The pull request of a session. GitLab calls it a merge request.","type":"object","properties":{"number":{"description":"Number within the repository.","type":"integer","minimum":1},"url":{"description":"Page of the pull request.","type":"string"},"title":{"description":"Title of the pull request.","type":"string"},"state":{"description":"Whether it is open, or how it has ended.","type":"string","enum":["open","closed","merged"]},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean"},"head":{"description":"Branch with the changes.","type":"string"},"base":{"description":"Branch that the changes are for.","type":"string"},"commit":{"description":"Newest commit of `head`.","$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"description":"Checks of that commit.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PullRequestCheck"}}},"required":["number","url","title","state","draft","head","base","commit","checks"]};
+const schema398 = {"description":"A check of the newest commit of a pull request, such as a job of CI.","type":"object","properties":{"name":{"description":"Name of the check.","type":"string"},"state":{"description":"Result of the check.","type":"string","enum":["pending","passed","failed","skipped"]},"url":{"description":"Page with the details. Absent if it has none.","type":"string"}},"required":["name","state"]};
 
 function validate112(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13606,7 +13679,7 @@ validate112.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properti
 return false;
 }
 if(!(((data3 === "open") || (data3 === "closed")) || (data3 === "merged"))){
-validate112.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema392.properties.state.enum},message:"must be equal to one of the allowed values"}];
+validate112.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema396.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;
@@ -13712,7 +13785,7 @@ validate112.errors = [{instancePath:instancePath+"/checks/" + i0+"/state",schema
 return false;
 }
 if(!((((data11 === "pending") || (data11 === "passed")) || (data11 === "failed")) || (data11 === "skipped"))){
-validate112.errors = [{instancePath:instancePath+"/checks/" + i0+"/state",schemaPath:"spec://protocol/#/$defs/PullRequestCheck/properties/state/enum",keyword:"enum",params:{allowedValues: schema394.properties.state.enum},message:"must be equal to one of the allowed values"}];
+validate112.errors = [{instancePath:instancePath+"/checks/" + i0+"/state",schemaPath:"spec://protocol/#/$defs/PullRequestCheck/properties/state/enum",keyword:"enum",params:{allowedValues: schema398.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid4 = _errs25 === errors;
@@ -13900,8 +13973,8 @@ validate111.errors = vErrors;
 return errors === 0;
 }
 
-const schema395 = {"description":"The gateway has started a command in the workspace.","type":"object","properties":{"type":{"type":"string","const":"process.started"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"},"purpose":{"description":"`setup` is the `setupCommand` of the session's repository. The first turn waits for it.","anyOf":[{"type":"string"},{"type":"string","const":"setup"}]},"command":{"description":"The command line.","type":"string"}},"required":["type","sessionId","seq","ts","processId","purpose","command"]};
-const schema399 = {"description":"ID of a process that the gateway runs for a session.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema399 = {"description":"The gateway has started a command in the workspace.","type":"object","properties":{"type":{"type":"string","const":"process.started"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"},"purpose":{"description":"`setup` is the `setupCommand` of the session's repository. The first turn waits for it.","anyOf":[{"type":"string"},{"type":"string","const":"setup"}]},"command":{"description":"The command line.","type":"string"}},"required":["type","sessionId","seq","ts","processId","purpose","command"]};
+const schema403 = {"description":"ID of a process that the gateway runs for a session.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate114(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14125,7 +14198,7 @@ validate114.errors = vErrors;
 return errors === 0;
 }
 
-const schema400 = {"description":"Output of a running command, without secrets.","type":"object","properties":{"type":{"type":"string","const":"process.output"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"},"data":{"description":"Next part of the standard output and standard error.","type":"string"}},"required":["type","sessionId","seq","ts","processId","data"]};
+const schema404 = {"description":"Output of a running command, without secrets.","type":"object","properties":{"type":{"type":"string","const":"process.output"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"},"data":{"description":"Next part of the standard output and standard error.","type":"string"}},"required":["type","sessionId","seq","ts","processId","data"]};
 
 function validate115(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14276,7 +14349,7 @@ validate115.errors = vErrors;
 return errors === 0;
 }
 
-const schema405 = {"description":"A command of `process.started` has ended.","type":"object","properties":{"type":{"type":"string","const":"process.exited"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"},"exitCode":{"description":"Exit code; null if the command was killed or could not be started.","anyOf":[{"type":"integer","minimum":-2147483648,"maximum":2147483647},{"type":"null"}]},"message":{"description":"Reason why there is no exit code.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","processId","exitCode"]};
+const schema409 = {"description":"A command of `process.started` has ended.","type":"object","properties":{"type":{"type":"string","const":"process.exited"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"},"exitCode":{"description":"Exit code; null if the command was killed or could not be started.","anyOf":[{"type":"integer","minimum":-2147483648,"maximum":2147483647},{"type":"null"}]},"message":{"description":"Reason why there is no exit code.","$ref":"spec://protocol/#/$defs/ErrorMessage"}},"required":["type","sessionId","seq","ts","processId","exitCode"]};
 
 function validate116(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14542,7 +14615,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!(((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "session_rewound")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "pull_request.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
-validate26.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema46.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate26.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema47.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -14868,9 +14941,9 @@ validate26.errors = vErrors;
 return errors === 0;
 }
 
-const schema411 = {"description":"A project groups sessions. Stored as the entry `project` in the project's configuration scope.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/ProjectId"},"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"Description of the project. Empty if none was given.","type":"string","maxLength":2000},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true},"agentType":{"description":"Agent type of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/AgentType"},"repository":{"description":"Repository of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/RepositoryReference"},"settings":{"description":"Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.","$ref":"spec://protocol/#/$defs/SettingValues"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"createdBy":{"description":"User who created the project.","$ref":"spec://protocol/#/$defs/UserId"},"updatedAt":{"description":"Time of the last change.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","name","description","metadata","createdAt","createdBy","updatedAt"]};
-const schema413 = {"description":"Display name of a project.","type":"string","minLength":1,"maxLength":200};
-const schema415 = {"description":"A repository that a session begins with.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"description":"Branch or tag to check out. By default the repository's default branch.","$ref":"spec://protocol/#/$defs/GitReference"}},"required":["owner","name"]};
+const schema415 = {"description":"A project groups sessions. Stored as the entry `project` in the project's configuration scope.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/ProjectId"},"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"Description of the project. Empty if none was given.","type":"string","maxLength":2000},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true},"agentType":{"description":"Agent type of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/AgentType"},"repository":{"description":"Repository of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/RepositoryReference"},"settings":{"description":"Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.","$ref":"spec://protocol/#/$defs/SettingValues"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"createdBy":{"description":"User who created the project.","$ref":"spec://protocol/#/$defs/UserId"},"updatedAt":{"description":"Time of the last change.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","name","description","metadata","createdAt","createdBy","updatedAt"]};
+const schema417 = {"description":"Display name of a project.","type":"string","minLength":1,"maxLength":200};
+const schema419 = {"description":"A repository that a session begins with.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"description":"Branch or tag to check out. By default the repository's default branch.","$ref":"spec://protocol/#/$defs/GitReference"}},"required":["owner","name"]};
 
 function validate168(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -15249,7 +15322,7 @@ validate167.errors = vErrors;
 return errors === 0;
 }
 
-const schema422 = {"description":"An uploaded file in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/FileId"},"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type.","type":"string","maxLength":127},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"createdBy":{"description":"User who uploaded the file.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Time of the upload.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","name","mimeType","hash","createdBy","createdAt"]};
+const schema426 = {"description":"An uploaded file in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/FileId"},"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type.","type":"string","maxLength":127},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"createdBy":{"description":"User who uploaded the file.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Time of the upload.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","name","mimeType","hash","createdBy","createdAt"]};
 
 function validate172(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -15422,8 +15495,8 @@ validate172.errors = vErrors;
 return errors === 0;
 }
 
-const schema427 = {"description":"A skill in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/SkillId"},"name":{"description":"Name of the skill, for people who read the archive. An import takes it from the files.","type":"string"},"enabled":{"description":"Whether the skill is enabled for the tenant.","type":"boolean"},"createdBy":{"description":"User who added the skill.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["id","name","enabled","createdBy"]};
-const schema428 = {"description":"ID of a skill, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema431 = {"description":"A skill in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/SkillId"},"name":{"description":"Name of the skill, for people who read the archive. An import takes it from the files.","type":"string"},"enabled":{"description":"Whether the skill is enabled for the tenant.","type":"boolean"},"createdBy":{"description":"User who added the skill.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["id","name","enabled","createdBy"]};
+const schema432 = {"description":"ID of a skill, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate174(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -15526,26 +15599,26 @@ validate174.errors = vErrors;
 return errors === 0;
 }
 
-const schema430 = {"description":"An automation in an archive, without its runs and secrets.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/AutomationId"},"definition":{"description":"Name, prompt, triggers and policies.","$ref":"spec://protocol/#/$defs/NewAutomation"},"state":{"$ref":"spec://protocol/#/$defs/AutomationState"},"sessionId":{"description":"Session in which all runs work.","$ref":"spec://protocol/#/$defs/SessionId"},"createdBy":{"description":"User for whom the automation acts.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","definition","state","createdBy","createdAt"]};
-const schema431 = {"description":"ID of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema473 = {"description":"Whether an automation reacts to its triggers.","type":"string","enum":["active","paused"]};
-const schema432 = {"description":"Request body for creating an automation.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work. By default that of the project, or the default agent of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of the sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"prompt":{"description":"Prompt of each run. Required unless there are `steps`.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession","default":"new"},"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers","default":[]},"webhookSecret":{"description":"Secret of the webhook trigger. Required for every scheme except `none`.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"description":"By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.","$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy","default":"one"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes","default":60},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport","default":"never"},"maxCost":{"description":"Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if\nan agent of the automation has no price.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":["name"]};
-const schema433 = {"description":"Name of an automation.","type":"string","minLength":1,"maxLength":200};
-const schema436 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
-const schema449 = {"description":"Session in which runs work: one session of the automation's own, which continues the conversation, or a new one for each run.","type":"string","enum":["own","new"]};
-const schema467 = {"description":"Secret with which a service signs its requests. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
-const schema468 = {"description":"Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. If 100 runs have not\nended, a webhook fails with `RATE_LIMITED`, so that its sender can repeat it, and any other run is skipped.","type":"string","enum":["skip","queue","allow"]};
-const schema469 = {"description":"Rule for runs that were missed by more than a minute because the gateway was not running: start none, the newest one, or up to ten, the\noldest first.","type":"string","enum":["none","one","all"]};
-const schema470 = {"description":"Maximum duration of a run in minutes. A run that exceeds it is stopped and fails. Time in which a workflow waits for the decision of a person\ndoes not count.","type":"integer","minimum":1,"maximum":1440};
-const schema471 = {"description":"Rule for sending the answer of the agent to the creator of an automation, by the channels of their notification settings: never, always, or\nunless there is nothing to report. For the last one, the gateway asks the agent to answer `NOTHING_TO_REPORT` if there is nothing that\nsomebody has to know.","type":"string","enum":["never","always","findings"]};
-const schema472 = {"description":"Positive amount of credits, exact to a millionth.","type":"string","pattern":"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"};
+const schema434 = {"description":"An automation in an archive, without its runs and secrets.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/AutomationId"},"definition":{"description":"Name, prompt, triggers and policies.","$ref":"spec://protocol/#/$defs/NewAutomation"},"state":{"$ref":"spec://protocol/#/$defs/AutomationState"},"sessionId":{"description":"Session in which all runs work.","$ref":"spec://protocol/#/$defs/SessionId"},"createdBy":{"description":"User for whom the automation acts.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","definition","state","createdBy","createdAt"]};
+const schema435 = {"description":"ID of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema477 = {"description":"Whether an automation reacts to its triggers.","type":"string","enum":["active","paused"]};
+const schema436 = {"description":"Request body for creating an automation.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work. By default that of the project, or the default agent of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of the sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"prompt":{"description":"Prompt of each run. Required unless there are `steps`.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession","default":"new"},"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers","default":[]},"webhookSecret":{"description":"Secret of the webhook trigger. Required for every scheme except `none`.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"description":"By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.","$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy","default":"one"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes","default":60},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport","default":"never"},"maxCost":{"description":"Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if\nan agent of the automation has no price.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":["name"]};
+const schema437 = {"description":"Name of an automation.","type":"string","minLength":1,"maxLength":200};
+const schema440 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
+const schema453 = {"description":"Session in which runs work: one session of the automation's own, which continues the conversation, or a new one for each run.","type":"string","enum":["own","new"]};
+const schema471 = {"description":"Secret with which a service signs its requests. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
+const schema472 = {"description":"Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. If 100 runs have not\nended, a webhook fails with `RATE_LIMITED`, so that its sender can repeat it, and any other run is skipped.","type":"string","enum":["skip","queue","allow"]};
+const schema473 = {"description":"Rule for runs that were missed by more than a minute because the gateway was not running: start none, the newest one, or up to ten, the\noldest first.","type":"string","enum":["none","one","all"]};
+const schema474 = {"description":"Maximum duration of a run in minutes. A run that exceeds it is stopped and fails. Time in which a workflow waits for the decision of a person\ndoes not count.","type":"integer","minimum":1,"maximum":1440};
+const schema475 = {"description":"Rule for sending the answer of the agent to the creator of an automation, by the channels of their notification settings: never, always, or\nunless there is nothing to report. For the last one, the gateway asks the agent to answer `NOTHING_TO_REPORT` if there is nothing that\nsomebody has to know.","type":"string","enum":["never","always","findings"]};
+const schema476 = {"description":"Positive amount of credits, exact to a millionth.","type":"string","pattern":"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"};
 const pattern154 = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$");
-const schema437 = {"description":"Steps of a workflow. Each follows all steps to which it refers.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationStep"},"minItems":1,"maxItems":20};
-const schema438 = {"description":"Step of a workflow.","type":"object","required":["type"],"properties":{"type":{"enum":["agent","approval"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/AgentStep"},{"$ref":"spec://protocol/#/$defs/ApprovalStep"}]};
-const schema439 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://protocol/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://protocol/#/$defs/StepName"}},"required":["type","name","prompt"]};
-const schema440 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
+const schema441 = {"description":"Steps of a workflow. Each follows all steps to which it refers.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationStep"},"minItems":1,"maxItems":20};
+const schema442 = {"description":"Step of a workflow.","type":"object","required":["type"],"properties":{"type":{"enum":["agent","approval"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/AgentStep"},{"$ref":"spec://protocol/#/$defs/ApprovalStep"}]};
+const schema443 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://protocol/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://protocol/#/$defs/StepName"}},"required":["type","name","prompt"]};
+const schema444 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
 const pattern143 = new RegExp("^[a-z][a-z0-9_]{0,39}$");
-const schema441 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://protocol/#/$defs/StepName"},"maxItems":20};
+const schema445 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://protocol/#/$defs/StepName"},"maxItems":20};
 
 function validate181(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -15753,7 +15826,7 @@ validate180.errors = vErrors;
 return errors === 0;
 }
 
-const schema446 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["type","name","question"]};
+const schema450 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["type","name","question"]};
 
 function validate183(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -15900,7 +15973,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!((data0 === "agent") || (data0 === "approval"))){
-validate179.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema438.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate179.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema442.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -15985,11 +16058,11 @@ validate178.errors = vErrors;
 return errors === 0;
 }
 
-const schema450 = {"description":"Triggers of an automation. Without any, it runs only on request.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationTrigger"},"maxItems":10};
-const schema451 = {"description":"Condition for starting runs.","type":"object","required":["type"],"properties":{"type":{"enum":["schedule","interval","event","webhook"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/ScheduleTrigger"},{"$ref":"spec://protocol/#/$defs/IntervalTrigger"},{"$ref":"spec://protocol/#/$defs/EventTrigger"},{"$ref":"spec://protocol/#/$defs/WebhookTrigger"}]};
-const schema452 = {"description":"Starts runs by the clock of a time zone. When the clock goes forward, times that do not exist run when the gap ends. When it goes back, times\nthat occur twice run once. Patterns for every hour, or every second hour and so on, follow real time instead.","type":"object","properties":{"type":{"type":"string","const":"schedule"},"cron":{"$ref":"spec://protocol/#/$defs/CronPattern"},"timeZone":{"description":"Time zone of the pattern.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["type","cron","timeZone"]};
-const schema453 = {"description":"Cron pattern with five fields: minute, hour, day of the month, month, day of the week. For example, `0 9 * * MON-FRI` is 9:00 on\nweekdays.","type":"string","minLength":1,"maxLength":200};
-const schema454 = {"description":"Name of a time zone in the IANA database, for example `Europe/Vienna`.","type":"string","maxLength":64,"pattern":"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"};
+const schema454 = {"description":"Triggers of an automation. Without any, it runs only on request.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationTrigger"},"maxItems":10};
+const schema455 = {"description":"Condition for starting runs.","type":"object","required":["type"],"properties":{"type":{"enum":["schedule","interval","event","webhook"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/ScheduleTrigger"},{"$ref":"spec://protocol/#/$defs/IntervalTrigger"},{"$ref":"spec://protocol/#/$defs/EventTrigger"},{"$ref":"spec://protocol/#/$defs/WebhookTrigger"}]};
+const schema456 = {"description":"Starts runs by the clock of a time zone. When the clock goes forward, times that do not exist run when the gap ends. When it goes back, times\nthat occur twice run once. Patterns for every hour, or every second hour and so on, follow real time instead.","type":"object","properties":{"type":{"type":"string","const":"schedule"},"cron":{"$ref":"spec://protocol/#/$defs/CronPattern"},"timeZone":{"description":"Time zone of the pattern.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["type","cron","timeZone"]};
+const schema457 = {"description":"Cron pattern with five fields: minute, hour, day of the month, month, day of the week. For example, `0 9 * * MON-FRI` is 9:00 on\nweekdays.","type":"string","minLength":1,"maxLength":200};
+const schema458 = {"description":"Name of a time zone in the IANA database, for example `Europe/Vienna`.","type":"string","maxLength":64,"pattern":"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"};
 const pattern148 = new RegExp("^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$");
 
 function validate191(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -16088,10 +16161,10 @@ validate191.errors = vErrors;
 return errors === 0;
 }
 
-const schema455 = {"description":"Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their start\ninstead, on each day.","type":"object","properties":{"type":{"type":"string","const":"interval"},"seconds":{"description":"Time from one run to the next, in seconds.","type":"integer","minimum":1,"maximum":31536000},"activeHours":{"description":"Hours of the day in which runs may start. By default always.","$ref":"spec://protocol/#/$defs/ActiveHours"}},"required":["type","seconds"]};
-const schema456 = {"description":"Hours of the day in which runs may start.","type":"object","properties":{"from":{"description":"Start time.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"days":{"description":"Days on which the hours begin. By default all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Weekday"},"minItems":1,"maxItems":7},"timeZone":{"description":"Time zone of the hours.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["from","to","timeZone"]};
-const schema457 = {"description":"Time of a day, for example `22:00`.","type":"string","pattern":"^([01]\\d|2[0-3]):[0-5]\\d$"};
-const schema459 = {"description":"Day of the week.","type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
+const schema459 = {"description":"Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their start\ninstead, on each day.","type":"object","properties":{"type":{"type":"string","const":"interval"},"seconds":{"description":"Time from one run to the next, in seconds.","type":"integer","minimum":1,"maximum":31536000},"activeHours":{"description":"Hours of the day in which runs may start. By default always.","$ref":"spec://protocol/#/$defs/ActiveHours"}},"required":["type","seconds"]};
+const schema460 = {"description":"Hours of the day in which runs may start.","type":"object","properties":{"from":{"description":"Start time.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"days":{"description":"Days on which the hours begin. By default all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Weekday"},"minItems":1,"maxItems":7},"timeZone":{"description":"Time zone of the hours.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["from","to","timeZone"]};
+const schema461 = {"description":"Time of a day, for example `22:00`.","type":"string","pattern":"^([01]\\d|2[0-3]):[0-5]\\d$"};
+const schema463 = {"description":"Day of the week.","type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
 const pattern149 = new RegExp("^([01]\\d|2[0-3]):[0-5]\\d$");
 
 function validate193(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -16174,7 +16247,7 @@ validate193.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec:
 return false;
 }
 if(!(((((((data3 === "MON") || (data3 === "TUE")) || (data3 === "WED")) || (data3 === "THU")) || (data3 === "FRI")) || (data3 === "SAT")) || (data3 === "SUN"))){
-validate193.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec://protocol/#/$defs/Weekday/enum",keyword:"enum",params:{allowedValues: schema459.enum},message:"must be equal to one of the allowed values"}];
+validate193.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec://protocol/#/$defs/Weekday/enum",keyword:"enum",params:{allowedValues: schema463.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid3 = _errs9 === errors;
@@ -16317,8 +16390,8 @@ validate192.errors = vErrors;
 return errors === 0;
 }
 
-const schema461 = {"description":"Starts a run for each new entry of the tenant's journal that the creator of the automation may read. Automations can trigger each other, or\nthemselves: such a chain ends after three runs.","type":"object","properties":{"type":{"type":"string","const":"event"},"types":{"description":"Prefixes of the types of entries.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":20}},"required":["type","types"]};
-const schema462 = {"description":"Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions.","type":"string","pattern":"^[a-z][a-z0-9_.]{0,99}$"};
+const schema465 = {"description":"Starts a run for each new entry of the tenant's journal that the creator of the automation may read. Automations can trigger each other, or\nthemselves: such a chain ends after three runs.","type":"object","properties":{"type":{"type":"string","const":"event"},"types":{"description":"Prefixes of the types of entries.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":20}},"required":["type","types"]};
+const schema466 = {"description":"Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions.","type":"string","pattern":"^[a-z][a-z0-9_.]{0,99}$"};
 const pattern152 = new RegExp("^[a-z][a-z0-9_.]{0,99}$");
 
 function validate195(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -16412,10 +16485,10 @@ validate195.errors = vErrors;
 return errors === 0;
 }
 
-const schema463 = {"description":"Starts a run for each request that another service sends to `webhookUrl`. An automation has at most one such trigger.","type":"object","properties":{"type":{"type":"string","const":"webhook"},"scheme":{"$ref":"spec://protocol/#/$defs/WebhookScheme"},"conditions":{"description":"Conditions that a request has to meet. Others start no run.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WebhookCondition"},"maxItems":10}},"required":["type","scheme"]};
-const schema464 = {"description":"Rules by which a service signs its requests. With `none`, only the secret in the URL protects the automation.","type":"string","enum":["none","github","slack","stripe","standard"]};
-const schema465 = {"description":"Condition for a request of another service: one of its fields has one of several values.","type":"object","properties":{"field":{"description":"Name of the field as in a placeholder, for example `body.action` or `headers.x-github-event`.","type":"string","maxLength":200,"pattern":"^(body|headers)([.][A-Za-z0-9_-]+)+$"},"values":{"description":"Values, of which the field must have one. Compared as text, so `7` and `true` also match a number and a boolean.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ConditionValue"},"minItems":1,"maxItems":20}},"required":["field","values"]};
-const schema466 = {"description":"Text that a field of a request may have.","type":"string","maxLength":200};
+const schema467 = {"description":"Starts a run for each request that another service sends to `webhookUrl`. An automation has at most one such trigger.","type":"object","properties":{"type":{"type":"string","const":"webhook"},"scheme":{"$ref":"spec://protocol/#/$defs/WebhookScheme"},"conditions":{"description":"Conditions that a request has to meet. Others start no run.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WebhookCondition"},"maxItems":10}},"required":["type","scheme"]};
+const schema468 = {"description":"Rules by which a service signs its requests. With `none`, only the secret in the URL protects the automation.","type":"string","enum":["none","github","slack","stripe","standard"]};
+const schema469 = {"description":"Condition for a request of another service: one of its fields has one of several values.","type":"object","properties":{"field":{"description":"Name of the field as in a placeholder, for example `body.action` or `headers.x-github-event`.","type":"string","maxLength":200,"pattern":"^(body|headers)([.][A-Za-z0-9_-]+)+$"},"values":{"description":"Values, of which the field must have one. Compared as text, so `7` and `true` also match a number and a boolean.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ConditionValue"},"minItems":1,"maxItems":20}},"required":["field","values"]};
+const schema470 = {"description":"Text that a field of a request may have.","type":"string","maxLength":200};
 const pattern153 = new RegExp("^(body|headers)([.][A-Za-z0-9_-]+)+$");
 
 function validate197(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -16556,7 +16629,7 @@ validate196.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://pr
 return false;
 }
 if(!(((((data1 === "none") || (data1 === "github")) || (data1 === "slack")) || (data1 === "stripe")) || (data1 === "standard"))){
-validate196.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://protocol/#/$defs/WebhookScheme/enum",keyword:"enum",params:{allowedValues: schema464.enum},message:"must be equal to one of the allowed values"}];
+validate196.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://protocol/#/$defs/WebhookScheme/enum",keyword:"enum",params:{allowedValues: schema468.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs3 === errors;
@@ -16629,7 +16702,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!((((data0 === "schedule") || (data0 === "interval")) || (data0 === "event")) || (data0 === "webhook"))){
-validate190.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema451.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate190.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema455.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -16881,7 +16954,7 @@ validate177.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://p
 return false;
 }
 if(!((data5 === "own") || (data5 === "new"))){
-validate177.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema449.enum},message:"must be equal to one of the allowed values"}];
+validate177.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema453.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs14 === errors;
@@ -16929,7 +17002,7 @@ validate177.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://p
 return false;
 }
 if(!(((data8 === "skip") || (data8 === "queue")) || (data8 === "allow"))){
-validate177.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema468.enum},message:"must be equal to one of the allowed values"}];
+validate177.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema472.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs21 === errors;
@@ -16945,7 +17018,7 @@ validate177.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://p
 return false;
 }
 if(!(((data9 === "none") || (data9 === "one")) || (data9 === "all"))){
-validate177.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema469.enum},message:"must be equal to one of the allowed values"}];
+validate177.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema473.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs24 === errors;
@@ -16980,7 +17053,7 @@ validate177.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://pr
 return false;
 }
 if(!(((data11 === "never") || (data11 === "always")) || (data11 === "findings"))){
-validate177.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema471.enum},message:"must be equal to one of the allowed values"}];
+validate177.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema475.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs30 === errors;
@@ -17086,7 +17159,7 @@ validate176.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://pro
 return false;
 }
 if(!((data2 === "active") || (data2 === "paused"))){
-validate176.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/AutomationState/enum",keyword:"enum",params:{allowedValues: schema473.enum},message:"must be equal to one of the allowed values"}];
+validate176.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/AutomationState/enum",keyword:"enum",params:{allowedValues: schema477.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs5 === errors;
@@ -17185,9 +17258,9 @@ validate176.errors = vErrors;
 return errors === 0;
 }
 
-const schema477 = {"description":"An entry of the configuration in an archive.","type":"object","properties":{"scope":{"description":"Owner of the entry.","type":"string","enum":["tenant","project","session"]},"id":{"description":"ID of the project or session.","$ref":"spec://protocol/#/$defs/Uuid"},"key":{"$ref":"spec://protocol/#/$defs/ConfigKey"},"value":{"description":"Value of the entry."},"expiresAt":{"description":"Time at which the entry is removed.","$ref":"spec://protocol/#/$defs/UnixMillis"}},"required":["scope","key","value"]};
-const schema478 = {"description":"UUID in its text form with hyphens.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema479 = {"description":"Key of an entry within its scope: 1 to 512 bytes of UTF-8 without control characters or unpaired surrogates, but not `.` or\n`..`. The keys `project` in the scope `project` and `device` in the scope `device` can be written only over REST.","type":"string","minLength":1,"maxLength":512,"pattern":"^(?!\\.{1,2}$)[^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*(?:[\\ud800-\\udbff][\\udc00-\\udfff][^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*)*$","x-pattern-message":"must not be '.' or '..', or contain control characters or unpaired surrogates","x-max-bytes":512};
+const schema481 = {"description":"An entry of the configuration in an archive.","type":"object","properties":{"scope":{"description":"Owner of the entry.","type":"string","enum":["tenant","project","session"]},"id":{"description":"ID of the project or session.","$ref":"spec://protocol/#/$defs/Uuid"},"key":{"$ref":"spec://protocol/#/$defs/ConfigKey"},"value":{"description":"Value of the entry."},"expiresAt":{"description":"Time at which the entry is removed.","$ref":"spec://protocol/#/$defs/UnixMillis"}},"required":["scope","key","value"]};
+const schema482 = {"description":"UUID in its text form with hyphens.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema483 = {"description":"Key of an entry within its scope: 1 to 512 bytes of UTF-8 without control characters or unpaired surrogates, but not `.` or\n`..`. The keys `project` in the scope `project` and `device` in the scope `device` can be written only over REST.","type":"string","minLength":1,"maxLength":512,"pattern":"^(?!\\.{1,2}$)[^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*(?:[\\ud800-\\udbff][\\udc00-\\udfff][^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*)*$","x-pattern-message":"must not be '.' or '..', or contain control characters or unpaired surrogates","x-max-bytes":512};
 const func195 = utf8Bytes;
 const pattern158 = new RegExp("^(?!\\.{1,2}$)[^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*(?:[\\ud800-\\udbff][\\udc00-\\udfff][^\\u0000-\\u001f\\u007f-\\u009f\\ud800-\\udfff]*)*$");
 
@@ -17210,7 +17283,7 @@ validate207.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properti
 return false;
 }
 if(!(((data0 === "tenant") || (data0 === "project")) || (data0 === "session"))){
-validate207.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properties/scope/enum",keyword:"enum",params:{allowedValues: schema477.properties.scope.enum},message:"must be equal to one of the allowed values"}];
+validate207.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properties/scope/enum",keyword:"enum",params:{allowedValues: schema481.properties.scope.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -17319,9 +17392,9 @@ validate207.errors = vErrors;
 return errors === 0;
 }
 
-const schema481 = {"description":"A custom role in an archive.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"},"description":{"description":"Purpose of the role.","type":"string","maxLength":2000,"default":""},"permissions":{"description":"Permissions that the role grants. The caller must have all of them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"maxItems":100}},"required":["name","permissions"]};
-const schema482 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
-const schema483 = {"description":"Permissions that roles grant to the members of a tenant.","type":"string","enum":["session:create","session:read","session:write","session:delete","session:archive","session:steer","member:read","member:write","member:delete","billing:read","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
+const schema485 = {"description":"A custom role in an archive.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"},"description":{"description":"Purpose of the role.","type":"string","maxLength":2000,"default":""},"permissions":{"description":"Permissions that the role grants. The caller must have all of them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"maxItems":100}},"required":["name","permissions"]};
+const schema486 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const schema487 = {"description":"Permissions that roles grant to the members of a tenant.","type":"string","enum":["session:create","session:read","session:write","session:delete","session:archive","session:steer","member:read","member:write","member:delete","billing:read","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 const pattern159 = new RegExp("^[a-z][a-z0-9_-]*$");
 
 function validate209(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -17408,7 +17481,7 @@ validate209.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((data3 === "session:create") || (data3 === "session:read")) || (data3 === "session:write")) || (data3 === "session:delete")) || (data3 === "session:archive")) || (data3 === "session:steer")) || (data3 === "member:read")) || (data3 === "member:write")) || (data3 === "member:delete")) || (data3 === "billing:read")) || (data3 === "billing:write")) || (data3 === "tenant:admin")) || (data3 === "project:read")) || (data3 === "project:write")) || (data3 === "project:manage")) || (data3 === "automation:read")) || (data3 === "automation:write")) || (data3 === "automation:manage")) || (data3 === "skill:read")) || (data3 === "skill:write")) || (data3 === "skill:manage")) || (data3 === "file:read")) || (data3 === "file:write")) || (data3 === "file:manage")) || (data3 === "room:read")) || (data3 === "room:write")) || (data3 === "room:create")) || (data3 === "room:manage")) || (data3 === "credential:read")) || (data3 === "credential:manage")) || (data3 === "integration:manage")) || (data3 === "config:read")) || (data3 === "config:write")) || (data3 === "config:manage")) || (data3 === "audit:read"))){
-validate209.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema483.enum},message:"must be equal to one of the allowed values"}];
+validate209.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema487.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs8 === errors;
@@ -17441,15 +17514,15 @@ validate209.errors = vErrors;
 return errors === 0;
 }
 
-const schema484 = {"description":"The definition of a room in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"createdBy":{"description":"User who created the room.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["id","name","createdBy"]};
-const schema485 = {"description":"ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9._-]*$"};
-const schema486 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
-const schema487 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
-const schema488 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
-const schema489 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
-const schema494 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
+const schema488 = {"description":"The definition of a room in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"createdBy":{"description":"User who created the room.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["id","name","createdBy"]};
+const schema489 = {"description":"ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9._-]*$"};
+const schema490 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
+const schema491 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
+const schema492 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
+const schema493 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
+const schema498 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
 const pattern160 = new RegExp("^[a-z0-9._-]*$");
-const schema490 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
+const schema494 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
 
 function validate212(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -17501,8 +17574,8 @@ validate212.errors = vErrors;
 return errors === 0;
 }
 
-const schema492 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema493 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const schema496 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema497 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
 const pattern161 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
 
 function validate214(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -17561,9 +17634,9 @@ validate214.errors = vErrors;
 return errors === 0;
 }
 
-const schema495 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
-const schema496 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
-const schema499 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
+const schema499 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
+const schema500 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
+const schema503 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
 
 function validate217(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -17765,9 +17838,9 @@ validate216.errors = vErrors;
 return errors === 0;
 }
 
-const schema500 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
-const schema501 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
-const schema504 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const schema504 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema505 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
+const schema508 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
 const pattern165 = new RegExp("^[A-Za-z0-9._:/-]*$");
 
 function validate221(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -18114,7 +18187,7 @@ validate211.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec:
 return false;
 }
 if(!((data4 === "public") || (data4 === "private"))){
-validate211.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema489.enum},message:"must be equal to one of the allowed values"}];
+validate211.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema493.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs13 === errors;
@@ -18247,9 +18320,9 @@ validate211.errors = vErrors;
 return errors === 0;
 }
 
-const schema506 = {"description":"An event of a room. It is committed before it is sent, and all clients receive the events of a room in the same order.","type":"object","properties":{"type":{"type":"string","const":"room_event"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"seq":{"description":"Sequence number in the log of the room. Numbers are missing where the client does not subscribe to an event, or it was removed.","$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event.","$ref":"spec://protocol/#/$defs/UnixMillis"},"event":{"description":"Name of the event.","$ref":"spec://protocol/#/$defs/RoomEventName"},"from":{"description":"Sender, set by the gateway: the ID of a user, or `agent:` and an agent type.","$ref":"spec://protocol/#/$defs/UserId"},"data":{"description":"Content of the event."},"meta":{"description":"Additional data of the sender, which no schema has checked.","type":"object","additionalProperties":true},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["type","roomId","seq","ts","event","from","data"]};
-const schema507 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]*|inbox:.+)$"};
-const schema512 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
+const schema510 = {"description":"An event of a room. It is committed before it is sent, and all clients receive the events of a room in the same order.","type":"object","properties":{"type":{"type":"string","const":"room_event"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"seq":{"description":"Sequence number in the log of the room. Numbers are missing where the client does not subscribe to an event, or it was removed.","$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event.","$ref":"spec://protocol/#/$defs/UnixMillis"},"event":{"description":"Name of the event.","$ref":"spec://protocol/#/$defs/RoomEventName"},"from":{"description":"Sender, set by the gateway: the ID of a user, or `agent:` and an agent type.","$ref":"spec://protocol/#/$defs/UserId"},"data":{"description":"Content of the event."},"meta":{"description":"Additional data of the sender, which no schema has checked.","type":"object","additionalProperties":true},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["type","roomId","seq","ts","event","from","data"]};
+const schema511 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]*|inbox:.+)$"};
+const schema516 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
 const pattern166 = new RegExp("^([a-z0-9._-]*|inbox:.+)$");
 const pattern168 = new RegExp("^[ -~]*$");
 
@@ -18489,7 +18562,7 @@ validate225.errors = vErrors;
 return errors === 0;
 }
 
-const schema513 = {"description":"A member of an exported tenant.","type":"object","properties":{"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"email":{"description":"Email address. Absent if the gateway does not know it.","type":"string","maxLength":320},"role":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"]};
+const schema517 = {"description":"A member of an exported tenant.","type":"object","properties":{"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"email":{"description":"Email address. Absent if the gateway does not know it.","type":"string","maxLength":320},"role":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"]};
 
 function validate227(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -18597,8 +18670,8 @@ validate227.errors = vErrors;
 return errors === 0;
 }
 
-const schema516 = {"description":"A credential of an exported tenant.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]};
-const schema517 = {"description":"Name of a credential, and of the environment variable by which agents receive it.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"};
+const schema520 = {"description":"A credential of an exported tenant.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]};
+const schema521 = {"description":"Name of a credential, and of the environment variable by which agents receive it.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"};
 const pattern170 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$");
 
 function validate229(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -19059,7 +19132,7 @@ return errors === 0;
 }
 
 export const ArchiveManifest = validate231;
-const schema518 = {"description":"List of all other entries of an archive.","type":"object","properties":{"format":{"description":"Identifies an archive of a gateway.","type":"string","const":"diminuendo"},"version":{"description":"Version of the format. A gateway rejects versions that it does not know.","type":"integer","minimum":1,"maximum":2147483647},"entries":{"description":"The entries, in the order of the archive.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchiveEntry"}}},"required":["format","version","entries"],"$id":"spec://export/ArchiveManifest"};
+const schema522 = {"description":"List of all other entries of an archive.","type":"object","properties":{"format":{"description":"Identifies an archive of a gateway.","type":"string","const":"diminuendo"},"version":{"description":"Version of the format. A gateway rejects versions that it does not know.","type":"integer","minimum":1,"maximum":2147483647},"entries":{"description":"The entries, in the order of the archive.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchiveEntry"}}},"required":["format","version","entries"],"$id":"spec://export/ArchiveManifest"};
 
 function validate232(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -19258,7 +19331,7 @@ return errors === 0;
 }
 
 export const ArchivedSession = validate234;
-const schema522 = {"description":"A session in an archive. Its status and its usage follow from its events.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/SessionId"},"name":{"$ref":"spec://protocol/#/$defs/SessionName"},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project that the session belongs to.","$ref":"spec://protocol/#/$defs/ProjectId"},"metadata":{"description":"Custom data of the client.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"archived":{"description":"True if the session accepts no turns.","type":"boolean"},"cwd":{"description":"Folder on the client's machine for which the session was opened.","type":"string","maxLength":4096},"repository":{"description":"Repository in the workspace.","$ref":"spec://protocol/#/$defs/SessionRepository"},"source":{"description":"Registered repository that the session began with. An import keeps it only if the tenant has that repository.","$ref":"spec://protocol/#/$defs/SessionSource"},"checkpoints":{"description":"Contents of the entry `checkpoints.pack`. If one of them is `current`, the workspace has no entries below `.git`.","$ref":"spec://protocol/#/$defs/ArchivedCheckpoints"},"links":{"description":"Symbolic links of the workspace. Absent if there are none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedLink"}},"createdBy":{"description":"User who created the session.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"updatedAt":{"description":"Time of the last change.","$ref":"spec://protocol/#/$defs/Instant"},"emptyFolders":{"description":"Folders of the workspace that contain no entry.","type":"array","items":{"type":"string"}},"baseline":{"description":"Versions of workspace files that no event has reported.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedBaselineFile"}}},"required":["id","name","agentType","metadata","archived","createdBy","createdAt","updatedAt","emptyFolders","baseline"],"$id":"spec://export/ArchivedSession"};
+const schema526 = {"description":"A session in an archive. Its status and its usage follow from its events.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/SessionId"},"name":{"$ref":"spec://protocol/#/$defs/SessionName"},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project that the session belongs to.","$ref":"spec://protocol/#/$defs/ProjectId"},"metadata":{"description":"Custom data of the client.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"archived":{"description":"True if the session accepts no turns.","type":"boolean"},"cwd":{"description":"Folder on the client's machine for which the session was opened.","type":"string","maxLength":4096},"repository":{"description":"Repository in the workspace.","$ref":"spec://protocol/#/$defs/SessionRepository"},"source":{"description":"Registered repository that the session began with. An import keeps it only if the tenant has that repository.","$ref":"spec://protocol/#/$defs/SessionSource"},"checkpoints":{"description":"Contents of the entry `checkpoints.pack`. If one of them is `current`, the workspace has no entries below `.git`.","$ref":"spec://protocol/#/$defs/ArchivedCheckpoints"},"links":{"description":"Symbolic links of the workspace. Absent if there are none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedLink"}},"createdBy":{"description":"User who created the session.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"updatedAt":{"description":"Time of the last change.","$ref":"spec://protocol/#/$defs/Instant"},"emptyFolders":{"description":"Folders of the workspace that contain no entry.","type":"array","items":{"type":"string"}},"baseline":{"description":"Versions of workspace files that no event has reported.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ArchivedBaselineFile"}}},"required":["id","name","agentType","metadata","archived","createdBy","createdAt","updatedAt","emptyFolders","baseline"],"$id":"spec://export/ArchivedSession"};
 
 function validate235(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -20049,14 +20122,31 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.offset !== undefined){
-let data5 = data.offset;
+if(data.mode !== undefined){
+let data5 = data.mode;
 const _errs14 = errors;
-const _errs15 = errors;
-let valid4 = false;
-const _errs16 = errors;
+if(typeof data5 !== "string"){
+validate241.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data5 === "file") || (data5 === "executable")) || (data5 === "link"))){
+validate241.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/enum",keyword:"enum",params:{allowedValues: schema45.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.offset !== undefined){
+let data6 = data.offset;
 const _errs17 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+const _errs18 = errors;
+let valid5 = false;
+const _errs19 = errors;
+const _errs20 = errors;
+if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
 const err0 = {instancePath:instancePath+"/offset",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err0];
@@ -20066,9 +20156,9 @@ vErrors.push(err0);
 }
 errors++;
 }
-if(errors === _errs17){
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 < 0 || isNaN(data5)){
+if(errors === _errs20){
+if((typeof data6 == "number") && (isFinite(data6))){
+if(data6 < 0 || isNaN(data6)){
 const err1 = {instancePath:instancePath+"/offset",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err1];
@@ -20080,11 +20170,11 @@ errors++;
 }
 }
 }
-var _valid0 = _errs16 === errors;
-valid4 = valid4 || _valid0;
-if(!valid4){
-const _errs19 = errors;
-if(data5 !== null){
+var _valid0 = _errs19 === errors;
+valid5 = valid5 || _valid0;
+if(!valid5){
+const _errs22 = errors;
+if(data6 !== null){
 const err2 = {instancePath:instancePath+"/offset",schemaPath:"#/properties/offset/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err2];
@@ -20094,10 +20184,10 @@ vErrors.push(err2);
 }
 errors++;
 }
-var _valid0 = _errs19 === errors;
-valid4 = valid4 || _valid0;
+var _valid0 = _errs22 === errors;
+valid5 = valid5 || _valid0;
 }
-if(!valid4){
+if(!valid5){
 const err3 = {instancePath:instancePath+"/offset",schemaPath:"#/properties/offset/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err3];
@@ -20110,20 +20200,21 @@ validate241.errors = vErrors;
 return false;
 }
 else {
-errors = _errs15;
+errors = _errs18;
 if(vErrors !== null){
-if(_errs15){
-vErrors.length = _errs15;
+if(_errs18){
+vErrors.length = _errs18;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -20596,7 +20687,7 @@ return errors === 0;
 }
 
 export const DurableEvent = validate243;
-const schema551 = {"description":"Any event of a session's log.","type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","session_rewound","checkpoint.created","checkpoint.failed","commit.created","commit.delivered","pull_request.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}],"$id":"spec://export/DurableEvent"};
+const schema556 = {"description":"Any event of a session's log.","type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","session_rewound","checkpoint.created","checkpoint.failed","commit.created","commit.delivered","pull_request.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}],"$id":"spec://export/DurableEvent"};
 
 function validate244(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -20703,7 +20794,7 @@ validate244.errors = [{instancePath:instancePath+"/status",schemaPath:"spec://pr
 return false;
 }
 if(!(((((((data4 === "inactive") || (data4 === "activating")) || (data4 === "ready")) || (data4 === "running")) || (data4 === "waiting")) || (data4 === "deactivating")) || (data4 === "error"))){
-validate244.errors = [{instancePath:instancePath+"/status",schemaPath:"spec://protocol/#/$defs/SessionStatus/enum",keyword:"enum",params:{allowedValues: schema51.enum},message:"must be equal to one of the allowed values"}];
+validate244.errors = [{instancePath:instancePath+"/status",schemaPath:"spec://protocol/#/$defs/SessionStatus/enum",keyword:"enum",params:{allowedValues: schema52.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs12 === errors;
@@ -20720,7 +20811,7 @@ validate244.errors = [{instancePath:instancePath+"/previous",schemaPath:"spec://
 return false;
 }
 if(!(((((((data5 === "inactive") || (data5 === "activating")) || (data5 === "ready")) || (data5 === "running")) || (data5 === "waiting")) || (data5 === "deactivating")) || (data5 === "error"))){
-validate244.errors = [{instancePath:instancePath+"/previous",schemaPath:"spec://protocol/#/$defs/SessionStatus/enum",keyword:"enum",params:{allowedValues: schema51.enum},message:"must be equal to one of the allowed values"}];
+validate244.errors = [{instancePath:instancePath+"/previous",schemaPath:"spec://protocol/#/$defs/SessionStatus/enum",keyword:"enum",params:{allowedValues: schema52.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -21352,7 +21443,7 @@ validate249.errors = [{instancePath:instancePath+"/stopReason",schemaPath:"#/pro
 return false;
 }
 if(!((((data6 === "end_turn") || (data6 === "max_tokens")) || (data6 === "max_turn_requests")) || (data6 === "refusal"))){
-validate249.errors = [{instancePath:instancePath+"/stopReason",schemaPath:"#/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema69.properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
+validate249.errors = [{instancePath:instancePath+"/stopReason",schemaPath:"#/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema70.properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs17 === errors;
@@ -21726,7 +21817,7 @@ validate253.errors = [{instancePath:instancePath+"/code",schemaPath:"spec://prot
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data5 === "INVALID_JSON") || (data5 === "INVALID_MESSAGE")) || (data5 === "INVALID_REQUEST")) || (data5 === "METHOD_NOT_FOUND")) || (data5 === "REQUEST_CANCELLED")) || (data5 === "MESSAGE_TOO_LARGE")) || (data5 === "UNAUTHENTICATED")) || (data5 === "AUTH_FAILED")) || (data5 === "AUTH_TIMEOUT")) || (data5 === "AUTH_RATE_LIMITED")) || (data5 === "FORBIDDEN")) || (data5 === "STEP_UP_REQUIRED")) || (data5 === "RATE_LIMITED")) || (data5 === "PROTOCOL_VERSION_MISMATCH")) || (data5 === "SESSION_NOT_FOUND")) || (data5 === "SESSION_ARCHIVED")) || (data5 === "INVALID_STATE")) || (data5 === "TURN_IN_PROGRESS")) || (data5 === "NO_ACTIVE_TURN")) || (data5 === "QUESTION_NOT_FOUND")) || (data5 === "FILE_NOT_FOUND")) || (data5 === "ITERATION_NOT_FOUND")) || (data5 === "PATH_OUTSIDE_WORKSPACE")) || (data5 === "FILE_TOO_LARGE")) || (data5 === "RANGE_NOT_SATISFIABLE")) || (data5 === "QUOTA_EXCEEDED")) || (data5 === "UNSUPPORTED_MEDIA_TYPE")) || (data5 === "OBJECTS_UNAVAILABLE")) || (data5 === "QUEUE_FULL")) || (data5 === "TURN_NOT_QUEUED")) || (data5 === "AGENT_NOT_FOUND")) || (data5 === "AGENT_UNAVAILABLE")) || (data5 === "AGENT_FAILED")) || (data5 === "UPSTREAM_TIMEOUT")) || (data5 === "GATEWAY_RESTARTED")) || (data5 === "INSUFFICIENT_CREDITS")) || (data5 === "BUDGET_EXCEEDED")) || (data5 === "ROOM_NOT_FOUND")) || (data5 === "ROOM_EXISTS")) || (data5 === "ROOM_FULL")) || (data5 === "JOIN_DENIED")) || (data5 === "EVENT_NOT_ALLOWED")) || (data5 === "VALIDATION_FAILED")) || (data5 === "MEMBER_NOT_FOUND")) || (data5 === "LAST_OWNER")) || (data5 === "TENANT_SUSPENDED")) || (data5 === "TENANT_ARCHIVED")) || (data5 === "NOT_FOUND")) || (data5 === "CONFLICT")) || (data5 === "VERSION_CONFLICT")) || (data5 === "PRECONDITION_FAILED")) || (data5 === "INTEGRATION_NOT_CONNECTED")) || (data5 === "INTEGRATION_REFUSED")) || (data5 === "INTEGRATION_UNAVAILABLE")) || (data5 === "CONFIG_UNAVAILABLE")) || (data5 === "COMPACTED")) || (data5 === "SLOW_CONSUMER")) || (data5 === "SHUTTING_DOWN")) || (data5 === "OWNER_UNAVAILABLE")) || (data5 === "OUTCOME_UNKNOWN")) || (data5 === "INTERNAL"))){
-validate253.errors = [{instancePath:instancePath+"/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema101.enum},message:"must be equal to one of the allowed values"}];
+validate253.errors = [{instancePath:instancePath+"/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema102.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -22598,7 +22689,7 @@ validate259.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://prot
 return false;
 }
 if(!((((((((((data8 === "read") || (data8 === "edit")) || (data8 === "delete")) || (data8 === "move")) || (data8 === "search")) || (data8 === "execute")) || (data8 === "think")) || (data8 === "fetch")) || (data8 === "switch_mode")) || (data8 === "other"))){
-validate259.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema130.enum},message:"must be equal to one of the allowed values"}];
+validate259.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema131.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs22 === errors;
@@ -23260,7 +23351,7 @@ validate262.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://prot
 return false;
 }
 if(!((((((((((data7 === "read") || (data7 === "edit")) || (data7 === "delete")) || (data7 === "move")) || (data7 === "search")) || (data7 === "execute")) || (data7 === "think")) || (data7 === "fetch")) || (data7 === "switch_mode")) || (data7 === "other"))){
-validate262.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema130.enum},message:"must be equal to one of the allowed values"}];
+validate262.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema131.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs20 === errors;
@@ -23277,7 +23368,7 @@ validate262.errors = [{instancePath:instancePath+"/status",schemaPath:"#/propert
 return false;
 }
 if(!((data8 === "pending") || (data8 === "in_progress"))){
-validate262.errors = [{instancePath:instancePath+"/status",schemaPath:"#/properties/status/enum",keyword:"enum",params:{allowedValues: schema145.properties.status.enum},message:"must be equal to one of the allowed values"}];
+validate262.errors = [{instancePath:instancePath+"/status",schemaPath:"#/properties/status/enum",keyword:"enum",params:{allowedValues: schema146.properties.status.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs23 === errors;
@@ -24263,7 +24354,7 @@ validate269.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://prot
 return false;
 }
 if(!((((((((((data9 === "read") || (data9 === "edit")) || (data9 === "delete")) || (data9 === "move")) || (data9 === "search")) || (data9 === "execute")) || (data9 === "think")) || (data9 === "fetch")) || (data9 === "switch_mode")) || (data9 === "other"))){
-validate269.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema130.enum},message:"must be equal to one of the allowed values"}];
+validate269.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema131.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs25 === errors;
@@ -25064,7 +25155,7 @@ validate274.errors = [{instancePath:instancePath+"/stream",schemaPath:"#/propert
 return false;
 }
 if(!((data7 === "stdout") || (data7 === "stderr"))){
-validate274.errors = [{instancePath:instancePath+"/stream",schemaPath:"#/properties/stream/enum",keyword:"enum",params:{allowedValues: schema204.properties.stream.enum},message:"must be equal to one of the allowed values"}];
+validate274.errors = [{instancePath:instancePath+"/stream",schemaPath:"#/properties/stream/enum",keyword:"enum",params:{allowedValues: schema205.properties.stream.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs20 === errors;
@@ -25929,7 +26020,7 @@ validate279.errors = [{instancePath:instancePath+"/resource",schemaPath:"#/prope
 return false;
 }
 if(!(((data5 === "processes") || (data5 === "memory")) || (data5 === "disk"))){
-validate279.errors = [{instancePath:instancePath+"/resource",schemaPath:"#/properties/resource/enum",keyword:"enum",params:{allowedValues: schema231.properties.resource.enum},message:"must be equal to one of the allowed values"}];
+validate279.errors = [{instancePath:instancePath+"/resource",schemaPath:"#/properties/resource/enum",keyword:"enum",params:{allowedValues: schema232.properties.resource.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -25968,7 +26059,7 @@ validate279.errors = [{instancePath:instancePath+"/killed",schemaPath:"#/propert
 return false;
 }
 if(!(((data7 === "program") || (data7 === "sandbox")) || (data7 === "nothing"))){
-validate279.errors = [{instancePath:instancePath+"/killed",schemaPath:"#/properties/killed/enum",keyword:"enum",params:{allowedValues: schema231.properties.killed.enum},message:"must be equal to one of the allowed values"}];
+validate279.errors = [{instancePath:instancePath+"/killed",schemaPath:"#/properties/killed/enum",keyword:"enum",params:{allowedValues: schema232.properties.killed.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs20 === errors;
@@ -26205,7 +26296,7 @@ validate280.errors = [{instancePath:instancePath+"/entries/" + i0+"/priority",sc
 return false;
 }
 if(!(((data8 === "high") || (data8 === "medium")) || (data8 === "low"))){
-validate280.errors = [{instancePath:instancePath+"/entries/" + i0+"/priority",schemaPath:"spec://protocol/#/$defs/PlanEntry/properties/priority/enum",keyword:"enum",params:{allowedValues: schema243.properties.priority.enum},message:"must be equal to one of the allowed values"}];
+validate280.errors = [{instancePath:instancePath+"/entries/" + i0+"/priority",schemaPath:"spec://protocol/#/$defs/PlanEntry/properties/priority/enum",keyword:"enum",params:{allowedValues: schema244.properties.priority.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid7 = _errs22 === errors;
@@ -26222,7 +26313,7 @@ validate280.errors = [{instancePath:instancePath+"/entries/" + i0+"/status",sche
 return false;
 }
 if(!(((data9 === "pending") || (data9 === "in_progress")) || (data9 === "completed"))){
-validate280.errors = [{instancePath:instancePath+"/entries/" + i0+"/status",schemaPath:"spec://protocol/#/$defs/PlanEntry/properties/status/enum",keyword:"enum",params:{allowedValues: schema243.properties.status.enum},message:"must be equal to one of the allowed values"}];
+validate280.errors = [{instancePath:instancePath+"/entries/" + i0+"/status",schemaPath:"spec://protocol/#/$defs/PlanEntry/properties/status/enum",keyword:"enum",params:{allowedValues: schema244.properties.status.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid7 = _errs24 === errors;
@@ -27393,15 +27484,15 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.change !== undefined){
-let data9 = data.change;
+if(data.mode !== undefined){
+let data9 = data.mode;
 const _errs27 = errors;
 if(typeof data9 !== "string"){
-validate290.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate290.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data9 === "created") || (data9 === "modified")) || (data9 === "deleted"))){
-validate290.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/enum",keyword:"enum",params:{allowedValues: schema275.properties.change.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data9 === "file") || (data9 === "executable")) || (data9 === "link"))){
+validate290.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/enum",keyword:"enum",params:{allowedValues: schema45.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs27 === errors;
@@ -27410,33 +27501,51 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.baseline !== undefined){
-const _errs29 = errors;
-if(!(validate90(data.baseline, {instancePath:instancePath+"/baseline",parentData:data,parentDataProperty:"baseline",rootData}))){
-vErrors = vErrors === null ? validate90.errors : vErrors.concat(validate90.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs29 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.earlier !== undefined){
-let data11 = data.earlier;
+if(data.change !== undefined){
+let data10 = data.change;
 const _errs30 = errors;
-if(typeof data11 !== "string"){
-validate290.errors = [{instancePath:instancePath+"/earlier",schemaPath:"#/properties/earlier/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(typeof data10 !== "string"){
+validate290.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data11 === "absent") || (data11 === "unknown"))){
-validate290.errors = [{instancePath:instancePath+"/earlier",schemaPath:"#/properties/earlier/enum",keyword:"enum",params:{allowedValues: schema275.properties.earlier.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data10 === "created") || (data10 === "modified")) || (data10 === "deleted"))){
+validate290.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/enum",keyword:"enum",params:{allowedValues: schema276.properties.change.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.baseline !== undefined){
+const _errs32 = errors;
+if(!(validate90(data.baseline, {instancePath:instancePath+"/baseline",parentData:data,parentDataProperty:"baseline",rootData}))){
+vErrors = vErrors === null ? validate90.errors : vErrors.concat(validate90.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs32 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.earlier !== undefined){
+let data12 = data.earlier;
+const _errs33 = errors;
+if(typeof data12 !== "string"){
+validate290.errors = [{instancePath:instancePath+"/earlier",schemaPath:"#/properties/earlier/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((data12 === "absent") || (data12 === "unknown"))){
+validate290.errors = [{instancePath:instancePath+"/earlier",schemaPath:"#/properties/earlier/enum",keyword:"enum",params:{allowedValues: schema276.properties.earlier.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs33 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -27774,7 +27883,7 @@ validate293.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/propert
 return false;
 }
 if(!((data5 === "overloaded") || (data5 === "rate_limited"))){
-validate293.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/properties/reason/enum",keyword:"enum",params:{allowedValues: schema294.properties.reason.enum},message:"must be equal to one of the allowed values"}];
+validate293.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/properties/reason/enum",keyword:"enum",params:{allowedValues: schema297.properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -28558,7 +28667,7 @@ validate297.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/propertie
 return false;
 }
 if(!((data6 === "message") || (data6 === "thought"))){
-validate297.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema317.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate297.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema320.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs18 === errors;
@@ -28727,7 +28836,7 @@ validate298.errors = [{instancePath:instancePath+"/severity",schemaPath:"#/prope
 return false;
 }
 if(!(((data5 === "info") || (data5 === "warning")) || (data5 === "error"))){
-validate298.errors = [{instancePath:instancePath+"/severity",schemaPath:"#/properties/severity/enum",keyword:"enum",params:{allowedValues: schema323.properties.severity.enum},message:"must be equal to one of the allowed values"}];
+validate298.errors = [{instancePath:instancePath+"/severity",schemaPath:"#/properties/severity/enum",keyword:"enum",params:{allowedValues: schema326.properties.severity.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -28934,7 +29043,7 @@ validate299.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties
 return false;
 }
 if(!(((data5 === "loaded") || (data5 === "retold")) || (data5 === "lost"))){
-validate299.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties/how/enum",keyword:"enum",params:{allowedValues: schema328.properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate299.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties/how/enum",keyword:"enum",params:{allowedValues: schema331.properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -29386,15 +29495,15 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.change !== undefined){
-let data8 = data.change;
+if(data.mode !== undefined){
+let data8 = data.mode;
 const _errs24 = errors;
 if(typeof data8 !== "string"){
-validate301.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate301.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data8 === "created") || (data8 === "modified")) || (data8 === "deleted"))){
-validate301.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/enum",keyword:"enum",params:{allowedValues: schema342.properties.change.enum},message:"must be equal to one of the allowed values"}];
+if(!(((data8 === "file") || (data8 === "executable")) || (data8 === "link"))){
+validate301.errors = [{instancePath:instancePath+"/mode",schemaPath:"spec://protocol/#/$defs/FileMode/enum",keyword:"enum",params:{allowedValues: schema45.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs24 === errors;
@@ -29403,30 +29512,47 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.change !== undefined){
+let data9 = data.change;
+const _errs27 = errors;
+if(typeof data9 !== "string"){
+validate301.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data9 === "created") || (data9 === "modified")) || (data9 === "deleted"))){
+validate301.errors = [{instancePath:instancePath+"/change",schemaPath:"#/properties/change/enum",keyword:"enum",params:{allowedValues: schema345.properties.change.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs27 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.baseline !== undefined){
-const _errs26 = errors;
+const _errs29 = errors;
 if(!(validate90(data.baseline, {instancePath:instancePath+"/baseline",parentData:data,parentDataProperty:"baseline",rootData}))){
 vErrors = vErrors === null ? validate90.errors : vErrors.concat(validate90.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs26 === errors;
+var valid0 = _errs29 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.userId !== undefined){
-let data10 = data.userId;
-const _errs27 = errors;
-const _errs28 = errors;
-if(errors === _errs28){
-if(typeof data10 === "string"){
-if(data10.length > 255 && func3(data10) > 255){
+let data11 = data.userId;
+const _errs30 = errors;
+const _errs31 = errors;
+if(errors === _errs31){
+if(typeof data11 === "string"){
+if(data11.length > 255 && func3(data11) > 255){
 validate301.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data10.length < 1){
+if(data11.length < 1){
 validate301.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -29437,10 +29563,11 @@ validate301.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://pr
 return false;
 }
 }
-var valid0 = _errs27 === errors;
+var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -29869,7 +29996,7 @@ validate304.errors = [{instancePath:instancePath+"/moment",schemaPath:"#/propert
 return false;
 }
 if(!(((data5 === "before_turn") || (data5 === "after_turn")) || (data5 === "other"))){
-validate304.errors = [{instancePath:instancePath+"/moment",schemaPath:"#/properties/moment/enum",keyword:"enum",params:{allowedValues: schema360.properties.moment.enum},message:"must be equal to one of the allowed values"}];
+validate304.errors = [{instancePath:instancePath+"/moment",schemaPath:"#/properties/moment/enum",keyword:"enum",params:{allowedValues: schema364.properties.moment.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -30525,7 +30652,7 @@ validate308.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties
 return false;
 }
 if(!((((data5 === "branch") || (data5 === "merge")) || (data5 === "apply")) || (data5 === "push"))){
-validate308.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties/how/enum",keyword:"enum",params:{allowedValues: schema382.properties.how.enum},message:"must be equal to one of the allowed values"}];
+validate308.errors = [{instancePath:instancePath+"/how",schemaPath:"#/properties/how/enum",keyword:"enum",params:{allowedValues: schema386.properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -31354,7 +31481,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!(((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "session_rewound")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "pull_request.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
-validate243.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema551.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate243.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema556.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -31681,7 +31808,7 @@ return errors === 0;
 }
 
 export const Project = validate363;
-const schema869 = {"description":"A project groups sessions. Stored as the entry `project` in the project's configuration scope.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/ProjectId"},"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"Description of the project. Empty if none was given.","type":"string","maxLength":2000},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true},"agentType":{"description":"Agent type of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/AgentType"},"repository":{"description":"Repository of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/RepositoryReference"},"settings":{"description":"Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.","$ref":"spec://protocol/#/$defs/SettingValues"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"createdBy":{"description":"User who created the project.","$ref":"spec://protocol/#/$defs/UserId"},"updatedAt":{"description":"Time of the last change.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","name","description","metadata","createdAt","createdBy","updatedAt"],"$id":"spec://export/Project"};
+const schema876 = {"description":"A project groups sessions. Stored as the entry `project` in the project's configuration scope.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/ProjectId"},"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"Description of the project. Empty if none was given.","type":"string","maxLength":2000},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true},"agentType":{"description":"Agent type of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/AgentType"},"repository":{"description":"Repository of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/RepositoryReference"},"settings":{"description":"Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.","$ref":"spec://protocol/#/$defs/SettingValues"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"createdBy":{"description":"User who created the project.","$ref":"spec://protocol/#/$defs/UserId"},"updatedAt":{"description":"Time of the last change.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","name","description","metadata","createdAt","createdBy","updatedAt"],"$id":"spec://export/Project"};
 
 function validate364(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -32198,7 +32325,7 @@ return errors === 0;
 }
 
 export const ArchivedFile = validate368;
-const schema882 = {"description":"An uploaded file in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/FileId"},"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type.","type":"string","maxLength":127},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"createdBy":{"description":"User who uploaded the file.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Time of the upload.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","name","mimeType","hash","createdBy","createdAt"],"$id":"spec://export/ArchivedFile"};
+const schema889 = {"description":"An uploaded file in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/FileId"},"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type.","type":"string","maxLength":127},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"createdBy":{"description":"User who uploaded the file.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Time of the upload.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","name","mimeType","hash","createdBy","createdAt"],"$id":"spec://export/ArchivedFile"};
 
 function validate368(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchivedFile" */;
@@ -32373,7 +32500,7 @@ return errors === 0;
 }
 
 export const ArchivedSkill = validate369;
-const schema887 = {"description":"A skill in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/SkillId"},"name":{"description":"Name of the skill, for people who read the archive. An import takes it from the files.","type":"string"},"enabled":{"description":"Whether the skill is enabled for the tenant.","type":"boolean"},"createdBy":{"description":"User who added the skill.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["id","name","enabled","createdBy"],"$id":"spec://export/ArchivedSkill"};
+const schema894 = {"description":"A skill in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/SkillId"},"name":{"description":"Name of the skill, for people who read the archive. An import takes it from the files.","type":"string"},"enabled":{"description":"Whether the skill is enabled for the tenant.","type":"boolean"},"createdBy":{"description":"User who added the skill.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["id","name","enabled","createdBy"],"$id":"spec://export/ArchivedSkill"};
 
 function validate369(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchivedSkill" */;
@@ -32478,7 +32605,7 @@ return errors === 0;
 }
 
 export const ArchivedAutomation = validate370;
-const schema890 = {"description":"An automation in an archive, without its runs and secrets.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/AutomationId"},"definition":{"description":"Name, prompt, triggers and policies.","$ref":"spec://protocol/#/$defs/NewAutomation"},"state":{"$ref":"spec://protocol/#/$defs/AutomationState"},"sessionId":{"description":"Session in which all runs work.","$ref":"spec://protocol/#/$defs/SessionId"},"createdBy":{"description":"User for whom the automation acts.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","definition","state","createdBy","createdAt"],"$id":"spec://export/ArchivedAutomation"};
+const schema897 = {"description":"An automation in an archive, without its runs and secrets.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/AutomationId"},"definition":{"description":"Name, prompt, triggers and policies.","$ref":"spec://protocol/#/$defs/NewAutomation"},"state":{"$ref":"spec://protocol/#/$defs/AutomationState"},"sessionId":{"description":"Session in which all runs work.","$ref":"spec://protocol/#/$defs/SessionId"},"createdBy":{"description":"User for whom the automation acts.","$ref":"spec://protocol/#/$defs/UserId"},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["id","definition","state","createdBy","createdAt"],"$id":"spec://export/ArchivedAutomation"};
 
 function validate371(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -32640,7 +32767,7 @@ validate371.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://p
 return false;
 }
 if(!((data5 === "own") || (data5 === "new"))){
-validate371.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema449.enum},message:"must be equal to one of the allowed values"}];
+validate371.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema453.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs14 === errors;
@@ -32688,7 +32815,7 @@ validate371.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://p
 return false;
 }
 if(!(((data8 === "skip") || (data8 === "queue")) || (data8 === "allow"))){
-validate371.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema468.enum},message:"must be equal to one of the allowed values"}];
+validate371.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema472.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs21 === errors;
@@ -32704,7 +32831,7 @@ validate371.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://p
 return false;
 }
 if(!(((data9 === "none") || (data9 === "one")) || (data9 === "all"))){
-validate371.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema469.enum},message:"must be equal to one of the allowed values"}];
+validate371.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema473.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs24 === errors;
@@ -32739,7 +32866,7 @@ validate371.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://pr
 return false;
 }
 if(!(((data11 === "never") || (data11 === "always")) || (data11 === "findings"))){
-validate371.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema471.enum},message:"must be equal to one of the allowed values"}];
+validate371.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema475.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs30 === errors;
@@ -32846,7 +32973,7 @@ validate370.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://pro
 return false;
 }
 if(!((data2 === "active") || (data2 === "paused"))){
-validate370.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/AutomationState/enum",keyword:"enum",params:{allowedValues: schema473.enum},message:"must be equal to one of the allowed values"}];
+validate370.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/AutomationState/enum",keyword:"enum",params:{allowedValues: schema477.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs5 === errors;
@@ -32946,7 +33073,7 @@ return errors === 0;
 }
 
 export const ArchivedSetting = validate375;
-const schema908 = {"description":"An entry of the configuration in an archive.","type":"object","properties":{"scope":{"description":"Owner of the entry.","type":"string","enum":["tenant","project","session"]},"id":{"description":"ID of the project or session.","$ref":"spec://protocol/#/$defs/Uuid"},"key":{"$ref":"spec://protocol/#/$defs/ConfigKey"},"value":{"description":"Value of the entry."},"expiresAt":{"description":"Time at which the entry is removed.","$ref":"spec://protocol/#/$defs/UnixMillis"}},"required":["scope","key","value"],"$id":"spec://export/ArchivedSetting"};
+const schema915 = {"description":"An entry of the configuration in an archive.","type":"object","properties":{"scope":{"description":"Owner of the entry.","type":"string","enum":["tenant","project","session"]},"id":{"description":"ID of the project or session.","$ref":"spec://protocol/#/$defs/Uuid"},"key":{"$ref":"spec://protocol/#/$defs/ConfigKey"},"value":{"description":"Value of the entry."},"expiresAt":{"description":"Time at which the entry is removed.","$ref":"spec://protocol/#/$defs/UnixMillis"}},"required":["scope","key","value"],"$id":"spec://export/ArchivedSetting"};
 
 function validate375(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchivedSetting" */;
@@ -32968,7 +33095,7 @@ validate375.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properti
 return false;
 }
 if(!(((data0 === "tenant") || (data0 === "project")) || (data0 === "session"))){
-validate375.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properties/scope/enum",keyword:"enum",params:{allowedValues: schema908.properties.scope.enum},message:"must be equal to one of the allowed values"}];
+validate375.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properties/scope/enum",keyword:"enum",params:{allowedValues: schema915.properties.scope.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -33078,7 +33205,7 @@ return errors === 0;
 }
 
 export const ArchivedRole = validate376;
-const schema912 = {"description":"A custom role in an archive.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"},"description":{"description":"Purpose of the role.","type":"string","maxLength":2000,"default":""},"permissions":{"description":"Permissions that the role grants. The caller must have all of them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"maxItems":100}},"required":["name","permissions"],"$id":"spec://export/ArchivedRole"};
+const schema919 = {"description":"A custom role in an archive.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"},"description":{"description":"Purpose of the role.","type":"string","maxLength":2000,"default":""},"permissions":{"description":"Permissions that the role grants. The caller must have all of them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"maxItems":100}},"required":["name","permissions"],"$id":"spec://export/ArchivedRole"};
 
 function validate376(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchivedRole" */;
@@ -33165,7 +33292,7 @@ validate376.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((data3 === "session:create") || (data3 === "session:read")) || (data3 === "session:write")) || (data3 === "session:delete")) || (data3 === "session:archive")) || (data3 === "session:steer")) || (data3 === "member:read")) || (data3 === "member:write")) || (data3 === "member:delete")) || (data3 === "billing:read")) || (data3 === "billing:write")) || (data3 === "tenant:admin")) || (data3 === "project:read")) || (data3 === "project:write")) || (data3 === "project:manage")) || (data3 === "automation:read")) || (data3 === "automation:write")) || (data3 === "automation:manage")) || (data3 === "skill:read")) || (data3 === "skill:write")) || (data3 === "skill:manage")) || (data3 === "file:read")) || (data3 === "file:write")) || (data3 === "file:manage")) || (data3 === "room:read")) || (data3 === "room:write")) || (data3 === "room:create")) || (data3 === "room:manage")) || (data3 === "credential:read")) || (data3 === "credential:manage")) || (data3 === "integration:manage")) || (data3 === "config:read")) || (data3 === "config:write")) || (data3 === "config:manage")) || (data3 === "audit:read"))){
-validate376.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema483.enum},message:"must be equal to one of the allowed values"}];
+validate376.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema487.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs8 === errors;
@@ -33199,7 +33326,7 @@ return errors === 0;
 }
 
 export const ArchivedRoom = validate377;
-const schema915 = {"description":"The definition of a room in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"createdBy":{"description":"User who created the room.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["id","name","createdBy"],"$id":"spec://export/ArchivedRoom"};
+const schema922 = {"description":"The definition of a room in an archive.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"createdBy":{"description":"User who created the room.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["id","name","createdBy"],"$id":"spec://export/ArchivedRoom"};
 
 function validate378(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -33511,7 +33638,7 @@ validate377.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec:
 return false;
 }
 if(!((data4 === "public") || (data4 === "private"))){
-validate377.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema489.enum},message:"must be equal to one of the allowed values"}];
+validate377.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema493.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs13 === errors;
@@ -33645,7 +33772,7 @@ return errors === 0;
 }
 
 export const RoomEvent = validate388;
-const schema929 = {"description":"An event of a room. It is committed before it is sent, and all clients receive the events of a room in the same order.","type":"object","properties":{"type":{"type":"string","const":"room_event"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"seq":{"description":"Sequence number in the log of the room. Numbers are missing where the client does not subscribe to an event, or it was removed.","$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event.","$ref":"spec://protocol/#/$defs/UnixMillis"},"event":{"description":"Name of the event.","$ref":"spec://protocol/#/$defs/RoomEventName"},"from":{"description":"Sender, set by the gateway: the ID of a user, or `agent:` and an agent type.","$ref":"spec://protocol/#/$defs/UserId"},"data":{"description":"Content of the event."},"meta":{"description":"Additional data of the sender, which no schema has checked.","type":"object","additionalProperties":true},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["type","roomId","seq","ts","event","from","data"],"$id":"spec://export/RoomEvent"};
+const schema936 = {"description":"An event of a room. It is committed before it is sent, and all clients receive the events of a room in the same order.","type":"object","properties":{"type":{"type":"string","const":"room_event"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"seq":{"description":"Sequence number in the log of the room. Numbers are missing where the client does not subscribe to an event, or it was removed.","$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event.","$ref":"spec://protocol/#/$defs/UnixMillis"},"event":{"description":"Name of the event.","$ref":"spec://protocol/#/$defs/RoomEventName"},"from":{"description":"Sender, set by the gateway: the ID of a user, or `agent:` and an agent type.","$ref":"spec://protocol/#/$defs/UserId"},"data":{"description":"Content of the event."},"meta":{"description":"Additional data of the sender, which no schema has checked.","type":"object","additionalProperties":true},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["type","roomId","seq","ts","event","from","data"],"$id":"spec://export/RoomEvent"};
 
 function validate388(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomEvent" */;
@@ -33885,7 +34012,7 @@ return errors === 0;
 }
 
 export const ArchivedMember = validate389;
-const schema936 = {"description":"A member of an exported tenant.","type":"object","properties":{"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"email":{"description":"Email address. Absent if the gateway does not know it.","type":"string","maxLength":320},"role":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"],"$id":"spec://export/ArchivedMember"};
+const schema943 = {"description":"A member of an exported tenant.","type":"object","properties":{"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"email":{"description":"Email address. Absent if the gateway does not know it.","type":"string","maxLength":320},"role":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"],"$id":"spec://export/ArchivedMember"};
 
 function validate389(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchivedMember" */;
@@ -33995,7 +34122,7 @@ return errors === 0;
 }
 
 export const ArchivedCredential = validate390;
-const schema939 = {"description":"A credential of an exported tenant.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/ArchivedCredential"};
+const schema946 = {"description":"A credential of an exported tenant.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/ArchivedCredential"};
 
 function validate390(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchivedCredential" */;

@@ -1543,7 +1543,7 @@ return errors === 0;
 }
 
 export const SessionsRewind_body = validate30;
-const schema46 = {"description":"Request body for rewinding turns.","type":"object","properties":{"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"],"$id":"spec://export/SessionsRewind_body"};
+const schema46 = {"description":"Request body for rewinding turns.","type":"object","properties":{"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"},"confirm":{"description":"Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a\nrewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.","type":"boolean","default":false}},"required":["turnId"],"$id":"spec://export/SessionsRewind_body"};
 const schema47 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate30(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -1552,6 +1552,9 @@ let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.confirm === undefined){
+data.confirm = false;
+}
 let missing0;
 if((data.turnId === undefined) && (missing0 = "turnId")){
 validate30.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
@@ -1560,6 +1563,7 @@ return false;
 else {
 if(data.turnId !== undefined){
 let data0 = data.turnId;
+const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string"){
 func4(data0, data, "turnId");
@@ -1576,6 +1580,18 @@ validate30.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://pro
 return false;
 }
 }
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs4 = errors;
+if(typeof data.confirm !== "boolean"){
+validate30.errors = [{instancePath:instancePath+"/confirm",schemaPath:"#/properties/confirm/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs4 === errors;
 }
 }
 }

@@ -120,7 +120,7 @@ export type GetFileAtIterationReceived = GetFileAtIteration;
 export type RestoreFileReceived = RestoreFile;
 
 /** `rewind_session` after validation, with defaults filled in. */
-export type RewindSessionReceived = RewindSession;
+export type RewindSessionReceived = WithDefaults<RewindSession, "confirm">;
 
 /** `manage_members` after validation, with defaults filled in. */
 export type ManageMembersReceived = ManageMembers;

@@ -451,7 +451,7 @@ export interface SessionsRewindInput {
    * different request, or if the first request is still being processed.
    */
   idempotencyKey?: string;
-  body: Rewind;
+  body: WithDefaults<Rewind, "confirm">;
 }
 
 export type SessionsRewindResult = { status: 202; body: TurnReference };

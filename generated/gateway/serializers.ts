@@ -1377,7 +1377,9 @@ export function serializeContextSize(value: ContextSize): string {
 }
 
 export function serializeFileBaseline(value: FileBaseline): string {
-  return "{\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + "}";
+  let json = "{\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash);
+  if (value.mode !== undefined) json += ",\"mode\":\"" + value.mode + "\"";
+  return json + "}";
 }
 
 export function serializeSkippedPath(value: SkippedPath): string {
@@ -2167,6 +2169,7 @@ function logUsageUpdated(value: LogBody<UsageUpdated>, head: string): string {
 
 function logFileChanged(value: LogBody<FileChanged>, head: string): string {
   let json = "{\"type\":\"file_changed\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"path\":" + JSON.stringify(value.path) + ",\"iteration\":" + jsonNumber(value.iteration) + ",\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + ",\"change\":\"" + value.change + "\"";
+  if (value.mode !== undefined) json += ",\"mode\":\"" + value.mode + "\"";
   if (value.baseline !== undefined) json += ",\"baseline\":" + serializeFileBaseline(value.baseline);
   if (value.earlier !== undefined) json += ",\"earlier\":\"" + value.earlier + "\"";
   return json + "}";
@@ -2174,6 +2177,7 @@ function logFileChanged(value: LogBody<FileChanged>, head: string): string {
 
 function logFileRestored(value: LogBody<FileRestored>, head: string): string {
   let json = "{\"type\":\"file_restored\"" + head + ",\"path\":" + JSON.stringify(value.path) + ",\"iteration\":" + jsonNumber(value.iteration) + ",\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + ",\"change\":\"" + value.change + "\",\"userId\":" + JSON.stringify(value.userId);
+  if (value.mode !== undefined) json += ",\"mode\":\"" + value.mode + "\"";
   if (value.baseline !== undefined) json += ",\"baseline\":" + serializeFileBaseline(value.baseline);
   return json + "}";
 }

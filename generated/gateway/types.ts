@@ -814,6 +814,7 @@ export interface ArchivedBaselineFile {
   hash: ContentHash;
   /** Whether the file was removed. */
   deleted: boolean;
+  mode?: FileMode;
   /** Position of the content in the session's entry `baseline`; null if the content is not stored. */
   offset: Count | null;
 }
@@ -1293,7 +1294,10 @@ export interface CheckpointCreated {
   skipped?: SkippedPath[];
 }
 
-/** A checkpoint could not be taken. The turn is not affected. A rewind to this point restores the versions of files only. */
+/**
+ * A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the
+ * versions of files only.
+ */
 export interface CheckpointFailed {
   type: "checkpoint.failed";
   sessionId: SessionId;
@@ -2252,6 +2256,7 @@ export interface FileBaseline {
   size: Count;
   /** SHA-256 hash of the content. */
   hash: ContentHash;
+  mode?: FileMode;
 }
 
 /**
@@ -2274,7 +2279,9 @@ export interface FileChanged {
   size: Count;
   /** SHA-256 hash of this version. For a deleted file, that of its last version. */
   hash: ContentHash;
-  /** Kind of change. */
+  /** Type of this version. Absent for a deleted file. */
+  mode?: FileMode;
+  /** Kind of change. A file is also modified if only its mode has changed. */
   change: "created" | "modified" | "deleted";
   /** Version before this change. Present if no event has reported it. */
   baseline?: FileBaseline;
@@ -2399,6 +2406,14 @@ export interface FileList {
   entries: FileEntry[];
 }
 
+/**
+ * Type of a version of a file. Absent if the gateway has not recorded it; the version is then a regular file, executable or not.
+ * - `file`: a regular file that is not executable.
+ * - `executable`: a regular file that its owner may run.
+ * - `link`: a symbolic link. The content of the version is its target, which is never followed.
+ */
+export type FileMode = "file" | "executable" | "link";
+
 /** A page of the files and folders in a workspace folder, sorted by path. */
 export interface FilePage {
   /** Items of this page. */
@@ -2421,6 +2436,8 @@ export interface FileRestored {
   size: Count;
   /** SHA-256 hash of this version. For a deleted file, that of its last version. */
   hash: ContentHash;
+  /** Type of this version. Absent for a deleted file. */
+  mode?: FileMode;
   /** Kind of change. A file is deleted if it did not exist at that time. */
   change: "created" | "modified" | "deleted";
   /** Version before this change. Present if no event has reported it. */
@@ -5417,6 +5434,11 @@ export interface RetriedJobs {
 export interface Rewind {
   /** First turn to rewind. */
   turnId: TurnId;
+  /**
+   * Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
+   * rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
+   */
+  confirm?: boolean;
 }
 
 /** What a rewind would do to the workspace as it is now. */
@@ -5447,6 +5469,11 @@ export interface RewindSession {
   sessionId: SessionId;
   /** First turn to rewind. */
   turnId: TurnId;
+  /**
+   * Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
+   * rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
+   */
+  confirm?: boolean;
 }
 
 /** Role of a member in a tenant. */
@@ -6287,7 +6314,7 @@ export interface SessionRewound {
   filesLeft?: number;
   /** Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`. */
   pathsLeft?: WorkspacePath[];
-  /** Checkpoint that the repository of the workspace was restored to. Absent if the turn had none. */
+  /** Checkpoint that the repository of the workspace is restored to. Absent if the turn had none. If git fails, `checkpoint.failed` follows. */
   checkpoint?: GitObjectId;
   /** User who rewound the turns. */
   userId: UserId;

@@ -3809,7 +3809,7 @@ return errors === 0;
 }
 
 export const RewindSession = validate46;
-const schema107 = {"description":"Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does\nnot remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all\nevents. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no such turn.","type":"object","properties":{"type":{"type":"string","const":"rewind_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["type","sessionId","turnId"],"$id":"spec://export/RewindSession"};
+const schema107 = {"description":"Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does\nnot remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all\nevents. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no such turn.","type":"object","properties":{"type":{"type":"string","const":"rewind_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"},"confirm":{"description":"Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a\nrewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.","type":"boolean","default":false}},"required":["type","sessionId","turnId"],"$id":"spec://export/RewindSession"};
 const schema110 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -3818,6 +3818,9 @@ let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.confirm === undefined){
+data.confirm = false;
+}
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.sessionId === undefined) && (missing0 = "sessionId"))) || ((data.turnId === undefined) && (missing0 = "turnId"))){
 validate46.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
@@ -3917,6 +3920,14 @@ var valid0 = _errs9 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+const _errs12 = errors;
+if(typeof data.confirm !== "boolean"){
+validate46.errors = [{instancePath:instancePath+"/confirm",schemaPath:"#/properties/confirm/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs12 === errors;
 }
 }
 }

@@ -7,10 +7,12 @@ import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
 import type { Statement } from "../core/storage/requests.ts";
 import type { Storage } from "../core/storage/storage.ts";
 import { BaselinePack } from "../files/workspace/baseline-pack.ts";
-import { copyBaseline, executableMode } from "../files/workspace/copy-baseline.ts";
+import { copyBaseline, presentMode } from "../files/workspace/copy-baseline.ts";
 import { keptFileHashes, relinkKeptFiles } from "../files/workspace/kept-files.ts";
-import { copyToWorkspace, removeFromWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../files/workspace/workspace.ts";
+import { removeFile } from "../files/workspace/staged-restore.ts";
+import { statWorkspaceEntry, writeWorkspaceFile } from "../files/workspace/workspace.ts";
 import { nullIfMissing, nullIfOutside, openInside } from "../files/workspace/workspace-path.ts";
+import { writeVersion } from "../files/workspace/write-version.ts";
 import { MemoryFile } from "./agent/memory-file.ts";
 import { copyTranscripts } from "./agent/transcript-files.ts";
 import { creationEntry } from "./audited-session.ts";
@@ -177,12 +179,11 @@ export class SessionForker {
     const newest = new Map(versions.map((version) => [version.path, version]));
     const wanted = [...newest.values()].filter(({ path }) => isWanted(path));
     // Deletions come first, because a folder may have taken the place of a file.
-    for (const { path, change } of wanted)
-      if (change === "deleted") await removeFromWorkspace(layout.workspace(to), path, "file", "none").catch(nullIfOutside);
-    for (const { path, hash, change } of wanted) {
+    for (const { path, change } of wanted) if (change === "deleted") await removeFile(layout.workspace(to), path);
+    for (const { path, hash, mode, change } of wanted) {
       if (change === "deleted") continue;
-      const mode = await executableMode(workspace, path);
-      await copyToWorkspace(layout.workspace(to), path, layout.blob(from, hash), mode).catch(nullIfMissing);
+      const known = mode ?? (await presentMode(workspace, path));
+      await writeVersion(layout.workspace(to), path, layout.blob(from, hash), known).catch(nullIfMissing);
     }
     await copyBaseline(layout, from, to, (path) => newest.get(path), isWanted);
   }

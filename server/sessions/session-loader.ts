@@ -15,6 +15,7 @@ import type { SessionOwners } from "./session-owners.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { incompleteForks, readSession, type StoredSession } from "./session-store.ts";
 import type { OpenTurn } from "./state/open-turn.ts";
+import { workspaceOf } from "./workspace-of.ts";
 
 export interface SessionLoaderOptions extends Pick<SessionBuilderOptions, "storage" | "hosts" | "catalogue" | "logger"> {
   /** Returns the rules of an agent's sandbox. Omitted if there are no sandboxes. */
@@ -49,9 +50,10 @@ export class SessionLoader {
    */
   async load(tenantId: string, sessionId: string): Promise<SessionRuntime> {
     const { storage, owners } = this.#options;
-    if ((await readSession(storage, tenantId, sessionId)) === null) throw sessionNotFound(sessionId);
+    const stored = await readSession(storage, tenantId, sessionId);
+    if (stored === null) throw sessionNotFound(sessionId);
     const hydrated = await (owners ?? storage).hydrate(tenantId, sessionId);
-    if (hydrated !== null) await this.#finishRestore(tenantId, sessionId);
+    if (hydrated !== null) await this.#finishRestore(tenantId, stored);
     const row = await readSession(storage, tenantId, sessionId);
     if (hydrated === null || row === null) throw sessionNotFound(sessionId);
     if (owners !== undefined) await this.#settleClaimed(tenantId, row, hydrated.row.lastSeq);
@@ -101,13 +103,19 @@ export class SessionLoader {
   }
 
   /** Completes a restore of files that an earlier process has begun. */
-  async #finishRestore(tenantId: string, sessionId: string): Promise<void> {
+  async #finishRestore(tenantId: string, session: StoredSession): Promise<void> {
+    const sessionId = session.id;
     const { storage, logger } = this.#options;
     const isCommitted = async (afterSeq: number) => {
       const sql = "SELECT seq FROM events WHERE seq > ? AND type IN ('session_rewound', 'file_restored') LIMIT 1";
       return (await storage.query({ kind: "session", sessionId }, sql, [afterSeq])).length > 0;
     };
-    await StagedRestore.finish(storage.layout, sessionId, isCommitted, logger.child({ tenantId, sessionId }));
+    await StagedRestore.finish(
+      storage.layout,
+      { sessionId, workspace: workspaceOf(storage.layout, session) },
+      isCommitted,
+      logger.child({ tenantId, sessionId }),
+    );
   }
 
   /** Deletes the forks that an earlier process has begun. Nobody was notified of them. */

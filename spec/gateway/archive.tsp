@@ -161,6 +161,8 @@ model ArchivedBaselineFile {
   /** Whether the file was removed. */
   deleted: boolean;
 
+  mode?: FileMode;
+
   /** Position of the content in the session's entry `baseline`; null if the content is not stored. */
   offset: Count | null;
 }

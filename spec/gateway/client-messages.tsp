@@ -477,6 +477,12 @@ model RewindSession {
 
   /** First turn to rewind. */
   turnId: TurnId;
+
+  /**
+   * Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
+   * rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
+   */
+  confirm?: boolean = false;
 }
 
 /**

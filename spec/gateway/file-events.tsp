@@ -20,6 +20,18 @@ union SkippedReason {
 }
 
 /**
+ * Type of a version of a file. Absent if the gateway has not recorded it; the version is then a regular file, executable or not.
+ * - `file`: a regular file that is not executable.
+ * - `executable`: a regular file that its owner may run.
+ * - `link`: a symbolic link. The content of the version is its target, which is never followed.
+ */
+union FileMode {
+  "file",
+  "executable",
+  "link",
+}
+
+/**
  * Version of a file that no event of its own has reported, because the file was placed in the workspace outside of a turn. Its number is
  * one less than `iteration`, or `iteration` if the file was deleted.
  */
@@ -29,6 +41,8 @@ model FileBaseline {
 
   /** SHA-256 hash of the content. */
   hash: ContentHash;
+
+  mode?: FileMode;
 }
 
 /** A user restored a file to an earlier version, by itself or with the whole session. See `session_rewound`. */
@@ -47,6 +61,9 @@ model FileRestored {
 
   /** SHA-256 hash of this version. For a deleted file, that of its last version. */
   hash: ContentHash;
+
+  /** Type of this version. Absent for a deleted file. */
+  mode?: FileMode;
 
   /** Kind of change. A file is deleted if it did not exist at that time. */
   change: "created" | "modified" | "deleted";

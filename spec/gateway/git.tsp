@@ -178,7 +178,10 @@ model CheckpointCreated {
   skipped?: SkippedPath[];
 }
 
-/** A checkpoint could not be taken. The turn is not affected. A rewind to this point restores the versions of files only. */
+/**
+ * A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the
+ * versions of files only.
+ */
 @event
 @durable
 @chapter("Git")

@@ -196,7 +196,9 @@ model SessionRewound {
   /** Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`. */
   pathsLeft?: WorkspacePath[];
 
-  /** Checkpoint that the repository of the workspace was restored to. Absent if the turn had none. */
+  /**
+   * Checkpoint that the repository of the workspace is restored to. Absent if the turn had none. If git fails, `checkpoint.failed` follows.
+   */
   checkpoint?: GitObjectId;
 
   /** User who rewound the turns. */

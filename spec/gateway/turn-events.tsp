@@ -585,7 +585,10 @@ model FileChanged {
   /** SHA-256 hash of this version. For a deleted file, that of its last version. */
   hash: ContentHash;
 
-  /** Kind of change. */
+  /** Type of this version. Absent for a deleted file. */
+  mode?: FileMode;
+
+  /** Kind of change. A file is also modified if only its mode has changed. */
   change: "created" | "modified" | "deleted";
 
   /** Version before this change. Present if no event has reported it. */

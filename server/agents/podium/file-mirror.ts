@@ -57,7 +57,8 @@ export class FileMirror {
     const { client, instanceId, workspace, onProgress } = this.#options;
     const { present, isWhole } = await listPresentFiles(workspace, new IgnoredFolders(workspace, []));
     const skipped: string[] = [];
-    await forEach([...present], signal, async ([path, { stamp }]) => {
+    await forEach([...present], signal, async ([path, { stamp, mode }]) => {
+      if (mode === "link") return;
       if (stamp !== null && this.#stamps.get(path) === stamp) return;
       const content = await this.#read(path);
       if (content === null) skipped.push(path);

@@ -4,8 +4,7 @@ import { dirname, join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { replaceFile } from "../../core/util/replace-file.ts";
-import type { OpenFile } from "./open-file.ts";
-import type { Content } from "./version-blobs.ts";
+import type { OpenVersion, Version } from "./version-blobs.ts";
 import { nullIfMissing } from "./workspace-path.ts";
 
 /** Maximum size of a file that is read into memory, in bytes. Larger ones are streamed. */
@@ -14,7 +13,7 @@ const WHOLE_BYTES = 256 * 1024;
 const CONCURRENCY = 16;
 
 /** A file version in a pack. */
-export interface PackedVersion extends Content {
+export interface PackedVersion extends Version {
   /** Position of the content in the pack; null if the content is not stored. */
   readonly offset: number | null;
 }
@@ -32,9 +31,9 @@ const MAX_READ_BYTES = 8 * LIMITS.turnVersionBytes;
 /** Parameters of `BaselinePack.add`. */
 export interface AddOptions {
   /** Opens a file for reading; null if that is impossible. */
-  openFile: (path: string) => Promise<OpenFile | null>;
+  openFile: (path: string) => Promise<OpenVersion | null>;
   /** Whether a file still has the content that is known of it. */
-  isKnown: (path: string, hash: string) => boolean;
+  isKnown: (path: string, version: Omit<Version, "size">) => boolean;
   /** Once aborted, the remaining files are skipped. */
   stop: AbortSignal;
 }
@@ -84,15 +83,16 @@ export class BaselinePack {
           for (const [index, path] of batch.entries()) {
             const result = contents[index];
             if (result?.status === "rejected") throw result.reason;
-            const content = result?.value ?? null;
-            if (content === null || (Buffer.isBuffer(content) && isKnown(path, sha256(content)))) continue;
+            if (!result?.value) continue;
+            const { content, mode } = result.value;
+            if (Buffer.isBuffer(content) && isKnown(path, { hash: sha256(content), mode })) continue;
             readBytes += Buffer.isBuffer(content) ? content.length : content.size;
             const version = await append(pack, end, content, end - start < LIMITS.turnVersionBytes);
-            added.set(path, version);
+            added.set(path, { ...version, mode });
             if (version.offset !== null) end += version.size;
           }
         } finally {
-          for (const result of contents) if (result.status === "fulfilled" && !Buffer.isBuffer(result.value)) await result.value?.close();
+          for (const result of contents) if (result.status === "fulfilled") await result.value?.close();
         }
       }
     } finally {
@@ -115,12 +115,13 @@ export class BaselinePack {
 }
 
 /** Reads a small file and closes it. Returns a large one as it is. */
-async function readSmall(file: OpenFile | null): Promise<Buffer | OpenFile | null> {
-  return file === null || file.size > WHOLE_BYTES ? file : file.read(WHOLE_BYTES);
+async function readSmall(file: OpenVersion | null) {
+  if (file === null) return null;
+  return { content: file.size > WHOLE_BYTES ? file : await file.read(WHOLE_BYTES), mode: file.mode, close: () => file.close() };
 }
 
 /** Writes content to the end of a pack, and closes its file. */
-async function append(pack: FileHandle, end: number, content: Buffer | OpenFile, hasSpace: boolean): Promise<PackedVersion> {
+async function append(pack: FileHandle, end: number, content: Buffer | OpenVersion, hasSpace: boolean): Promise<PackedVersion> {
   const isStored = hasSpace && (Buffer.isBuffer(content) || content.size <= LIMITS.iterationBytes);
   const hash = createHash("sha256");
   let size = 0;

@@ -1,13 +1,14 @@
 import { constants } from "node:fs";
 import { copyFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
+import type { FileMode } from "../../../generated/gateway/types.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { BaselinePack } from "./baseline-pack.ts";
+import { modeOf } from "./file-mode.ts";
 import { isUnreported } from "./known-file.ts";
-import { PERMISSIONS, statWorkspaceEntry, writeWorkspaceFile } from "./workspace.ts";
+import { statWorkspaceEntry } from "./workspace.ts";
 import { nullIfMissing } from "./workspace-path.ts";
-
-const EXECUTABLE = 0o100;
+import { writeVersion } from "./write-version.ts";
 
 /**
  * Copies the versions that no event has reported to another session, and writes those files to its workspace.
@@ -33,12 +34,13 @@ export async function copyBaseline(
   for (const [path, entry] of index) {
     const content = entry.deleted || !isWanted(path) || !isUnreported(entry, reported(path)) ? null : await pack.read(entry);
     if (content === null) continue;
-    await writeWorkspaceFile(layout.workspace(to), path, content, await executableMode(layout.workspace(from), path));
+    const mode = entry.mode ?? (await presentMode(layout.workspace(from), path));
+    await writeVersion(layout.workspace(to), path, content, mode).catch(nullIfMissing);
   }
 }
 
-/** Returns the mode of a workspace file if it is executable, for a copy of it. */
-export async function executableMode(workspace: string, path: string): Promise<number | undefined> {
+/** Returns the mode of a regular file of a workspace, for a version of it whose mode was not recorded. */
+export async function presentMode(workspace: string, path: string): Promise<FileMode | undefined> {
   const original = await statWorkspaceEntry(workspace, path);
-  return original?.isFile() && (original.mode & EXECUTABLE) !== 0 ? original.mode & PERMISSIONS : undefined;
+  return original?.isFile() ? modeOf(original) : undefined;
 }

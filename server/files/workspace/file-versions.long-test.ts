@@ -179,11 +179,11 @@ test("a file written through a link is reported with the path of its target", as
     await output.wroteFile("link/file");
     await output.wroteFile("./real//file");
   });
-  expect(changes).toMatchObject([{ path: "real/file", iteration: 1, change: "created" }]);
+  expect(changes).toMatchObject([{ path: "real/file", iteration: 1, change: "created" }, { path: "link" }]);
   expect(await work.turn(async () => undefined)).toEqual([]);
 });
 
-test("links, their targets and named pipes are not stored", async () => {
+test("links are stored, and not followed", async () => {
   const work = await Work.begin(useGateway);
   const outside = await outsideFolder();
   const changes = await work.turn(async () => {
@@ -193,7 +193,8 @@ test("links, their targets and named pipes are not stored", async () => {
     await symlink("nothing", work.at("dangling"));
     await work.write("file", "x");
   });
-  expect(changes.map(({ path }) => path)).toEqual(["file"]);
+  expect(changes.map(({ path }) => path).sort()).toEqual(["dangling", "file", "folder", "out"]);
+  expect(String(await work.version("out", 1))).toBe(join(outside, "secret"));
 });
 
 test("if the agent replaces the workspace by a link, nothing is stored", async () => {

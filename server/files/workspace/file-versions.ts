@@ -1,17 +1,18 @@
 import { readFile } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { FileChanged, FileRestored, FilesSkipped } from "../../../generated/gateway/types.ts";
+import type { FileChanged, FileMode, FileRestored, FilesSkipped } from "../../../generated/gateway/types.ts";
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { BaselinePack } from "./baseline-pack.ts";
 import { EarlierState, fileSystemTime } from "./earlier-state.ts";
+import { isSameMode, isVersioned, modeField } from "./file-mode.ts";
 import { IgnoredFolders } from "./ignored-folders.ts";
 import { forget, isNewest, isUnreported, type KnownFile, nextUnreported, restoredVersion, toPackEntry } from "./known-file.ts";
 import { readPlacedSkills } from "./placed-skills.ts";
 import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, unlistedReason } from "./present-files.ts";
 import { type RestoreOptions, type RestoreTarget, StagedRestore } from "./staged-restore.ts";
-import { hashOf, openContent, VersionBlobs } from "./version-blobs.ts";
+import { hashOf, openVersion, VersionBlobs } from "./version-blobs.ts";
 import { fileContents, statWorkspaceEntry } from "./workspace.ts";
 import { normalizePath, nullIfMissing, resolveInside, withEntry } from "./workspace-path.ts";
 
@@ -46,8 +47,15 @@ interface FileRow {
   iteration: number;
   size: number;
   hash: string;
+  mode: FileMode | null;
   deleted: number;
 }
+
+/** The mode of a version is in the event that has reported it. */
+// @reads events: no other table has the modes.
+const NEWEST_VERSIONS = `
+  SELECT path, iteration, files.size, files.hash, json ->> '$.mode' AS mode, deleted FROM files
+  LEFT JOIN file_iterations USING (path, iteration) LEFT JOIN events USING (seq)`;
 
 /** Number of files that are processed concurrently. */
 const CONCURRENCY = 16;
@@ -95,7 +103,14 @@ export class FileVersions {
       return this.captureBaseline("", this.#isInPlace ? AbortSignal.any([stop, AbortSignal.timeout(PROJECT_BASELINE_MS)]) : stop);
     }
     await this.#serialize(async () => {
-      this.#listing ??= await this.#list();
+      if (this.#listing !== undefined) return;
+      const listing = await this.#list();
+      this.#listing = listing;
+      // Versions without a recorded mode have that of their file, so that a turn's change of it is noticed.
+      for (const [path, file] of await this.#knownFiles()) {
+        const mode = listing.present.get(path)?.mode;
+        if (mode !== undefined && mode !== "link") file.mode ??= mode;
+      }
     });
   }
 
@@ -142,7 +157,9 @@ export class FileVersions {
       const isUsers = (file: PresentFile) => this.#isInPlace && earlier?.isUntouched(file);
       changed = changed.filter(([path, file]) => known.has(path) || !isUsers(file));
       // A file that only came into view is not a change of the turn. If it cannot be recorded as a baseline, it is reported after all.
-      const uncovered = changed.filter(([path, file]) => isUsers(file) || earlier?.isUncovered(path, file));
+      // Neither is a link from before links had versions.
+      const isOldLink = (path: string, file: PresentFile) => file.mode === "link" && !known.has(path) && earlier?.isUntouched(file);
+      const uncovered = changed.filter(([path, file]) => isUsers(file) || isOldLink(path, file) || earlier?.isUncovered(path, file));
       const recorded = await this.#addToBaseline(uncovered, [], stop).catch((error: NodeJS.ErrnoException) => void reasonOf(error));
       changed = changed.filter(([path, file]) => !recorded?.has(path) && !isUsers(file));
       let bytes = 0;
@@ -182,12 +199,12 @@ export class FileVersions {
       const listing = await this.#list();
       const paths: string[] = [];
       for (const [path] of changedFiles(listing, known)) {
-        const file = await openContent(this.#workspace, path);
+        const file = await openVersion(this.#workspace, path);
         if (file === null) continue;
         // Only files with the size of their version are read: a command can create terabytes of holes or hard links.
         const hasSameSize = known.get(path)?.size === file.size;
         if (!hasSameSize) await file.close();
-        if (!hasSameSize || !isNewest(known.get(path), await hashOf(file))) paths.push(path);
+        if (!hasSameSize || !isNewest(known.get(path), { hash: await hashOf(file), mode: file.mode })) paths.push(path);
       }
       for (const [path, file] of known) if (!file.deleted && (await this.#isDeleted(path, listing))) paths.push(path);
       return paths;
@@ -200,14 +217,16 @@ export class FileVersions {
    * @param commit records the restore. `left` has the paths whose version is not stored. If it throws, nothing is changed.
    */
   restore(
-    targets: readonly RestoreTarget[],
+    given: readonly RestoreTarget[],
     options: RestoreOptions,
     commit: (changes: RestoredFile[], left: string[]) => Promise<void>,
     log: Logger,
   ): Promise<void> {
     return this.#serialize(async () => {
       const known = await this.#knownFiles();
-      const staged = await StagedRestore.stage(this.#storage.layout, this.#sessionId, targets, options);
+      const targets = withRemovedLinks(given, known);
+      const place = { sessionId: this.#sessionId, workspace: this.#workspace };
+      const staged = await StagedRestore.stage(this.#storage.layout, place, targets, options);
       const restored: RestoredFile[] = [];
       for (const target of staged.targets) {
         const last = known.get(target.path);
@@ -226,8 +245,8 @@ export class FileVersions {
         await staged.discard();
         throw error;
       }
-      for (const { path, iteration, size, hash, change } of restored) {
-        known.set(path, { iteration, size, hash, deleted: change === "deleted", stamp: null });
+      for (const { path, iteration, size, hash, mode, change } of restored) {
+        known.set(path, { iteration, size, hash, ...modeField(mode), deleted: change === "deleted", stamp: null });
       }
       await staged.apply(log);
       // Without a listing, the next turn only records less about the files that it creates.
@@ -245,9 +264,9 @@ export class FileVersions {
   async #knownFiles(): Promise<Map<string, KnownFile>> {
     if (this.#known !== undefined) return this.#known;
     const database = { kind: "session", sessionId: this.#sessionId } as const;
-    const rows = await this.#storage.query<FileRow>(database, "SELECT path, iteration, size, hash, deleted FROM files", []);
+    const rows = await this.#storage.query<FileRow>(database, NEWEST_VERSIONS, []);
     const known = new Map<string, KnownFile>(
-      rows.map(({ path, iteration, size, hash, deleted }) => [path, { iteration, size, hash, deleted: deleted === 1, stamp: null }]),
+      rows.map(({ path, mode, deleted, ...version }) => [path, { ...version, ...modeField(mode), deleted: deleted === 1, stamp: null }]),
     );
     for (const [path, entry] of await this.#pack.readIndex()) if (isUnreported(entry, known.get(path))) known.set(path, entry);
     this.#known = known;
@@ -268,14 +287,14 @@ export class FileVersions {
     const added = await this.#pack.add(
       files.map(([path]) => path),
       {
-        openFile: (path) => openContent(this.#workspace, path),
-        isKnown: (path, hash) => isNewest(known.get(path), hash),
+        openFile: (path) => openVersion(this.#workspace, path),
+        isKnown: (path, version) => isNewest(known.get(path), version),
         stop,
       },
     );
     for (const [path, { stamp }] of files) {
       const version = added.get(path);
-      if (version === undefined || isNewest(known.get(path), version.hash)) continue;
+      if (version === undefined || isNewest(known.get(path), version)) continue;
       known.set(path, { ...version, iteration: nextUnreported(known.get(path)), deleted: false, stamp });
     }
     for (const path of removed) forget(known, path);
@@ -297,7 +316,7 @@ export class FileVersions {
   /** Whether a file no longer exists. One that a listing has left out may still be there. */
   async #isDeleted(path: string, listing: PresentFiles): Promise<boolean> {
     const reason = unlistedReason(listing, path);
-    if (reason === "excluded") return !(await statWorkspaceEntry(this.#workspace, path))?.isFile();
+    if (reason === "excluded") return !isVersioned(await statWorkspaceEntry(this.#workspace, path));
     return reason !== "unreadable" && !listing.present.has(path);
   }
 
@@ -305,13 +324,14 @@ export class FileVersions {
     const files = await this.#knownFiles();
     const known = files.get(path);
     const { stamp } = found;
-    const file = await openContent(this.#workspace, path);
+    const file = await openVersion(this.#workspace, path);
     if (file === null) {
-      // The file may also have been deleted, or replaced by a link that leads out of the workspace.
+      // The file may also have been deleted meanwhile.
       return !state?.isUntouched(found) && (await statWorkspaceEntry(this.#workspace, path))?.isFile() ? "unreadable" : null;
     }
     const kept = await this.#blobs.keep(file, known?.deleted ? undefined : known?.hash);
-    if (known !== undefined && isNewest(known, kept.hash)) {
+    if (known !== undefined && isNewest(known, kept)) {
+      known.mode = kept.mode;
       known.stamp = stamp;
       return null;
     }
@@ -331,21 +351,28 @@ export class FileVersions {
   }
 
   /** Stores the content that a restore would destroy, such as an edit by hand after the last turn. Returns null if there is none. */
-  async #keepUnrecorded({ path, hash }: RestoreTarget, last: KnownFile | undefined): Promise<FileChange["baseline"] | null> {
-    const file = await openContent(this.#workspace, path, { follows: "none" });
+  async #keepUnrecorded({ path, hash, mode }: RestoreTarget, last: KnownFile | undefined): Promise<FileChange["baseline"] | null> {
+    const file = await openVersion(this.#workspace, path);
     if (file === null) return null;
     const kept = await this.#blobs.keep(file, last?.deleted ? undefined : last?.hash);
-    return kept.hash === hash || isNewest(last, kept.hash) ? null : kept;
+    return (kept.hash === hash && isSameMode(kept.mode, mode)) || isNewest(last, kept) ? null : kept;
   }
 
   /** Stores the version of a file that no event has reported, and returns it for the event of the file's next change. */
   async #reportBaseline(file: KnownFile | undefined): Promise<Pick<FileChange, "baseline">> {
     if (file?.offset === undefined || file.deleted) return {};
-    const { size, hash, offset } = file;
+    const { size, hash, mode, offset } = file;
     const content = await this.#pack.read({ size, hash, offset });
     if (content !== null) await this.#blobs.keepBytes(content);
-    return { baseline: { size, hash } };
+    return { baseline: { size, hash, ...modeField(mode) } };
   }
+}
+
+/** Adds a deletion for each link with a version that is in the way of a target. */
+function withRemovedLinks(targets: readonly RestoreTarget[], known: ReadonlyMap<string, KnownFile>): RestoreTarget[] {
+  const links = new Set(targets.flatMap(({ obstacles = [] }) => obstacles.filter((path) => known.get(path)?.deleted === false)));
+  for (const { path } of targets) links.delete(path);
+  return [...[...links].map((path) => ({ path, size: 0, hash: null })), ...targets];
 }
 
 /** Returns the files of a listing that may differ from their newest version. */

@@ -6,7 +6,7 @@ import type {
   ReadFileReceived,
 } from "../../../generated/gateway/handlers.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { FileContents, FileEntry, FileIteration } from "../../../generated/gateway/types.ts";
+import type { FileContents, FileEntry, FileIteration, FileMode } from "../../../generated/gateway/types.ts";
 import type { Call, SessionRef } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { limitPageBytes } from "../../core/request/limit-page-bytes.ts";
@@ -15,6 +15,12 @@ import { readVersion } from "./file-versions.ts";
 import { readKeptFile } from "./kept-files.ts";
 import { listFolder, readWorkspaceFile } from "./workspace.ts";
 import { normalizePath, openInside, resolveInside } from "./workspace-path.ts";
+
+/** The event that has stored a version has its mode, either as its own or as that of its baseline. */
+// @reads events: no other table has the modes.
+const MODE = `
+  SELECT iif(json ->> '$.change' = 'deleted' OR json ->> '$.iteration' <> iteration, json ->> '$.baseline.mode', json ->> '$.mode') AS mode
+  FROM file_iterations JOIN events USING (seq) WHERE path = ? AND iteration = ?`;
 
 /** Reads the workspace files of a session: the current ones and earlier versions. */
 export class FilesService implements FilesHandlers<Call> {
@@ -74,15 +80,23 @@ export class FilesService implements FilesHandlers<Call> {
   /** @throws GatewayError FILE_NOT_FOUND, ITERATION_NOT_FOUND, FILE_TOO_LARGE, PATH_OUTSIDE_WORKSPACE */
   async version(session: SessionRef, given: string, iteration: number): Promise<FileContents> {
     const path = normalizePath(given);
-    // Reject links that lead out of the workspace, as everywhere, although stored versions are not read through them.
-    await resolveInside(this.#workspace(session), path);
     const rows = await this.#versions(session, path);
-    if (rows.length === 0) throw fileNotFound();
+    if (rows.length === 0) {
+      // Reject links that lead out of the workspace, as everywhere. Stored versions are not read through links.
+      await resolveInside(this.#workspace(session), path);
+      throw fileNotFound();
+    }
     const version = rows.find((row) => row.iteration === iteration);
     if (version === undefined) throw new GatewayError("ITERATION_NOT_FOUND", `The file has no iteration ${iteration}.`);
     const contents = version.size > LIMITS.fileBytes ? null : await readVersion(this.#storage, session.record.id, path, version.hash);
     if (contents === null) throw new GatewayError("FILE_TOO_LARGE", `The file exceeds the maximum size of ${LIMITS.fileBytes} bytes.`);
     return { ...contents, iteration };
+  }
+
+  /** Returns the mode of a version; null if it was not recorded. */
+  async modeOf(session: SessionRef, path: string, iteration: number): Promise<FileMode | null> {
+    const [row] = await this.#query<{ mode: FileMode | null }>(session, MODE, [path, iteration]);
+    return row?.mode ?? null;
   }
 
   /**
@@ -105,7 +119,7 @@ export class FilesService implements FilesHandlers<Call> {
     );
   }
 
-  async #query<Row>(session: SessionRef, sql: string, params: string[]): Promise<Row[]> {
+  async #query<Row>(session: SessionRef, sql: string, params: (string | number)[]): Promise<Row[]> {
     const sessionId = session.record.id;
     await this.#storage.applyWal({ sessionId });
     return this.#storage.query<Row>({ kind: "session", sessionId }, sql, params);

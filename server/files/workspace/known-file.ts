@@ -1,11 +1,11 @@
 import type { PackEntry } from "./baseline-pack.ts";
+import { isSameMode, modeField } from "./file-mode.ts";
 import type { RestoreTarget } from "./staged-restore.ts";
+import type { Version } from "./version-blobs.ts";
 
 /** The newest version of a file. */
-export interface KnownFile {
+export interface KnownFile extends Version {
   iteration: number;
-  size: number;
-  hash: string;
   deleted: boolean;
   /** `PresentFile.stamp` when the hash was computed. The file is read again if its stamp differs; null: read it in any case. */
   stamp: string | null;
@@ -13,9 +13,9 @@ export interface KnownFile {
   offset?: number | null;
 }
 
-/** Whether a content is the newest version of a file. */
-export function isNewest(file: KnownFile | undefined, hash: string): boolean {
-  return file !== undefined && !file.deleted && file.hash === hash;
+/** Whether a content and mode are the newest version of a file. */
+export function isNewest(file: KnownFile | undefined, { hash, mode }: Omit<Version, "size">): boolean {
+  return file !== undefined && !file.deleted && file.hash === hash && isSameMode(file.mode, mode);
 }
 
 /** Returns the number of a version that no event reports. It replaces an earlier one of this kind. */
@@ -41,12 +41,12 @@ export function toPackEntry([path, { offset, ...file }]: [string, KnownFile]): [
 }
 
 /** Returns the new version of a restored file; null if it is the newest one already. */
-export function restoredVersion({ path, size, hash }: RestoreTarget, known: KnownFile | undefined) {
+export function restoredVersion({ path, size, hash, mode }: RestoreTarget, known: KnownFile | undefined) {
   if (hash === null) {
     if (known === undefined || known.deleted) return null;
     return { path, iteration: known.iteration, size: 0, hash: known.hash, change: "deleted" as const };
   }
-  if (known !== undefined && !known.deleted && known.hash === hash) return null;
+  if (isNewest(known, { hash, ...modeField(mode) })) return null;
   const change = known === undefined || known.deleted ? ("created" as const) : ("modified" as const);
-  return { path, iteration: (known?.iteration ?? 0) + 1, size, hash, change };
+  return { path, iteration: (known?.iteration ?? 0) + 1, size, hash, ...modeField(mode), change };
 }

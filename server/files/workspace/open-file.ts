@@ -1,5 +1,7 @@
 import type { Stats } from "node:fs";
 import type { FileHandle } from "node:fs/promises";
+import type { FileMode } from "../../../generated/gateway/types.ts";
+import { modeOf } from "./file-mode.ts";
 
 /** Size of the pieces in which a file is streamed. */
 const PIECE_BYTES = 256 * 1024;
@@ -11,11 +13,14 @@ const MAX_HOLE_BYTES = 1024 ** 3;
 export class OpenFile {
   /** Size in bytes. */
   readonly size: number;
+  readonly mode: FileMode;
   /** Whether the file is so much larger than its space on the disk that it should not be read to its end. */
   readonly isTooSparse: boolean;
   readonly #handle: FileHandle;
 
-  constructor(handle: FileHandle, { size, blocks }: Stats) {
+  constructor(handle: FileHandle, facts: Stats) {
+    const { size, blocks } = facts;
+    this.mode = modeOf(facts);
     this.#handle = handle;
     this.size = size;
     this.isTooSparse = size - blocks * BLOCK_BYTES > MAX_HOLE_BYTES;

@@ -3,7 +3,9 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { FileMode } from "../../../generated/gateway/types.ts";
 import { OpenFolder } from "../../core/util/open-folder.ts";
+import { isVersioned, modeOf } from "./file-mode.ts";
 import type { IgnoredFolders } from "./ignored-folders.ts";
 import { isWithin, nullIfMissing, withFolder } from "./workspace-path.ts";
 
@@ -19,10 +21,11 @@ const PATH_BYTES = 4095;
 /** Takes less CPU time than the `lstat` of `node:fs/promises`. */
 const lstat = promisify(lstatWithCallback);
 
-/** Metadata of a regular file. */
+/** Metadata of a regular file or link. */
 export interface PresentFile {
   /** Value that changes when the file changes; null if the last change is so recent that another one could have the same timestamp. */
   readonly stamp: string | null;
+  readonly mode: FileMode;
   readonly inode: number;
   /** Size in bytes. */
   readonly size: number;
@@ -37,7 +40,7 @@ export interface PresentFile {
 /**
  * Reason why a path, and everything below it, is not listed.
  * - `excluded`: it is an ignored folder, or lies beyond `workspaceFiles`.
- * - `special`: it is a link, a pipe, a socket or a device.
+ * - `special`: it is a pipe, a socket or a device, or was replaced while it was listed.
  */
 export type UnlistedReason = "excluded" | "special" | "unreadable";
 
@@ -50,7 +53,7 @@ export interface PresentFiles {
 }
 
 /**
- * Lists the files of a workspace, except those in ignored folders. Shallow files come first.
+ * Lists the files and links of a workspace, except those in ignored folders. Shallow files come first.
  *
  * @param start folder to list, relative to the workspace
  * @throws GatewayError PATH_OUTSIDE_WORKSPACE if the workspace was replaced by a link
@@ -91,7 +94,7 @@ async function addFolder(listing: PresentFiles, folder: OpenFolder, at: string, 
   for (const child of children) {
     const path = pathOf(child.name);
     if (Buffer.byteLength(child.name) > nameBytes) unlisted.set(path, "unreadable");
-    else if (child.isFile()) files.push(child.name);
+    else if (child.isFile() || child.isSymbolicLink()) files.push(child.name);
     else if (!child.isDirectory()) unlisted.set(path, "special");
     else if (await ignored.has(path)) unlisted.set(path, "excluded");
     else if (folders.length < MAX_FOLDERS) folders.push(path);
@@ -112,7 +115,7 @@ async function addFolder(listing: PresentFiles, folder: OpenFolder, at: string, 
     );
     for (const [index, name] of names.entries()) {
       const found = facts[index];
-      if (found?.isFile()) present.set(pathOf(name), presentFile(found));
+      if (isVersioned(found)) present.set(pathOf(name), presentFile(found));
     }
   }
 }
@@ -132,12 +135,14 @@ export function unlistedReason({ present, unlisted }: PresentFiles, path: string
   return unlisted.get("");
 }
 
-export function presentFile({ ino, size, mtimeMs, ctimeMs, birthtimeMs }: Stats): PresentFile {
+export function presentFile(facts: Stats): PresentFile {
+  const { ino, size, mtimeMs, ctimeMs, birthtimeMs } = facts;
   const isRecent = Date.now() - Math.max(mtimeMs, ctimeMs) < TIME_STEP_MS;
   // macOS moves the creation time back when a program such as tar sets an earlier modification time.
   const isBackdated = process.platform === "darwin" && birthtimeMs === mtimeMs;
   return {
     stamp: isRecent ? null : `${ino}:${size}:${mtimeMs}:${ctimeMs}`,
+    mode: modeOf(facts),
     inode: ino,
     size,
     createdAt: birthtimeMs > 0 && !isBackdated ? birthtimeMs : null,

@@ -1,13 +1,15 @@
-import { constants, createWriteStream } from "node:fs";
-import { copyFile, link, lstat, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { createWriteStream } from "node:fs";
+import { link, lstat, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { pipeline } from "node:stream/promises";
+import type { FileMode } from "../../../generated/gateway/types.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
-import { moveToWorkspace, removeFromWorkspace } from "./workspace.ts";
+import { removeFromWorkspace } from "./workspace.ts";
 import { nullIfMissing, nullIfOutside, openInside, withEntry } from "./workspace-path.ts";
+import { createVersion, moveVersion } from "./write-version.ts";
 
 /** State of a file after a restore. */
 export interface RestoreTarget {
@@ -16,6 +18,8 @@ export interface RestoreTarget {
   readonly size: number;
   /** Hash of a stored version; null to delete the file. */
   readonly hash: string | null;
+  /** Absent if it was not recorded. */
+  readonly mode?: FileMode;
   /** File of the workspace that has the content, if no version of it is stored. Another target has to delete or replace it. */
   readonly source?: string;
   /** Links and empty folders that are removed, in this order, to make room for the file. */
@@ -28,6 +32,12 @@ export interface RestoreOptions {
   readonly afterSeq: number;
   /** Whether the agent loses its memory of the session. */
   readonly forgetsAgent: boolean;
+}
+
+/** The session whose files are restored. */
+interface RestorePlace {
+  readonly sessionId: string;
+  readonly workspace: string;
 }
 
 interface Plan extends RestoreOptions {
@@ -46,34 +56,42 @@ export class StagedRestore {
   readonly targets: readonly RestoreTarget[];
   readonly #layout: Layout;
   readonly #sessionId: string;
+  readonly #workspace: string;
   readonly #plan: Plan;
 
-  private constructor(layout: Layout, sessionId: string, plan: Plan) {
+  private constructor(layout: Layout, { sessionId, workspace }: RestorePlace, plan: Plan) {
     this.#layout = layout;
     this.#sessionId = sessionId;
+    this.#workspace = workspace;
     this.#plan = plan;
     this.targets = plan.targets;
   }
 
   /** Copies the stored versions. Omits those that are missing. */
-  static async stage(layout: Layout, sessionId: string, given: readonly RestoreTarget[], options: RestoreOptions): Promise<StagedRestore> {
+  static async stage(
+    layout: Layout,
+    place: RestorePlace,
+    given: readonly RestoreTarget[],
+    options: RestoreOptions,
+  ): Promise<StagedRestore> {
+    const { sessionId, workspace } = place;
     const folder = layout.restoring(sessionId);
     await rm(folder, { recursive: true, force: true });
     await mkdir(folder, { recursive: true });
     const targets: RestoreTarget[] = [];
     for (const target of given) {
       const copy = join(folder, String(targets.length));
-      if (target.source !== undefined) await stageWorkspaceFile(layout.workspace(sessionId), target.source, copy);
+      if (target.source !== undefined) await stageWorkspaceFile(workspace, target.source, copy);
       const copied =
         target.hash === null ||
         target.source !== undefined ||
-        (await copyFile(layout.blob(sessionId, target.hash), copy, constants.COPYFILE_FICLONE).catch(nullIfMissing)) !== null;
+        (await createVersion(copy, layout.blob(sessionId, target.hash), target.mode).catch(nullIfMissing)) !== null;
       if (copied) targets.push(target);
     }
     const plan = { ...options, targets };
     await writeFile(join(folder, `${PLAN}.new`), JSON.stringify(plan));
     await rename(join(folder, `${PLAN}.new`), join(folder, PLAN));
-    return new StagedRestore(layout, sessionId, plan);
+    return new StagedRestore(layout, place, plan);
   }
 
   /**
@@ -81,25 +99,33 @@ export class StagedRestore {
    *
    * @param isCommitted whether the log has an event of a restore after the given one
    */
-  static async finish(layout: Layout, sessionId: string, isCommitted: (afterSeq: number) => Promise<boolean>, log: Logger): Promise<void> {
-    const text = await readFile(join(layout.restoring(sessionId), PLAN), "utf8").catch(nullIfMissing);
+  static async finish(
+    layout: Layout,
+    place: RestorePlace,
+    isCommitted: (afterSeq: number) => Promise<boolean>,
+    log: Logger,
+  ): Promise<void> {
+    const text = await readFile(join(layout.restoring(place.sessionId), PLAN), "utf8").catch(nullIfMissing);
     if (text === null) return;
-    const staged = new StagedRestore(layout, sessionId, JSON.parse(text) as Plan);
+    const staged = new StagedRestore(layout, place, JSON.parse(text) as Plan);
     if (await isCommitted(staged.#plan.afterSeq)) await staged.apply(log);
     else await staged.discard();
   }
 
   /** Changes the workspace. Call it when the events are committed. Can be repeated. */
   async apply(log: Logger): Promise<void> {
-    const workspace = this.#layout.workspace(this.#sessionId);
+    const workspace = this.#workspace;
     const attempt = (change: Promise<void>) => change.catch((error: unknown) => log.warn({ error }, "restoring a file failed"));
     await whenNotHeld();
     if (this.#plan.forgetsAgent) await rm(this.#layout.agentMemory(this.#sessionId), { force: true });
     // A deleted file may be in the place of a folder that is needed.
     for (const { path, hash } of this.targets) if (hash === null) await attempt(removeFile(workspace, path));
-    for (const [index, { path, hash, obstacles = [] }] of this.targets.entries()) {
+    for (const [index, { path, hash, mode, obstacles = [] }] of this.targets.entries()) {
+      const source = join(this.#layout.restoring(this.#sessionId), String(index));
+      // An earlier process may have moved it.
+      if (hash === null || (await lstat(source).catch(nullIfMissing)) === null) continue;
       for (const obstacle of obstacles) await attempt(removeObstacle(workspace, obstacle));
-      if (hash !== null) await attempt(moveToWorkspace(workspace, path, join(this.#layout.restoring(this.#sessionId), String(index))));
+      await attempt(moveVersion(workspace, path, source, mode));
     }
     await this.discard();
   }
@@ -127,9 +153,10 @@ async function removeObstacle(workspace: string, path: string): Promise<void> {
   if (!(await removeFromWorkspace(workspace, path, "link", "none"))) await removeFromWorkspace(workspace, path, "folder", "none");
 }
 
-/** Deletes a file, and the folders that are empty then. Follows no link, behind which another file would be. */
-async function removeFile(workspace: string, path: string): Promise<void> {
-  if ((await removeFromWorkspace(workspace, path, "file", "none").catch(nullIfOutside)) === null) return;
+/** Deletes a file or link, and the folders that are empty then. Follows no link, behind which another file would be. */
+export async function removeFile(workspace: string, path: string): Promise<void> {
+  const remove = (kind: "file" | "link") => removeFromWorkspace(workspace, path, kind, "none").catch(nullIfOutside);
+  if (((await remove("file")) || (await remove("link"))) === null) return;
   let parent = posix.dirname(path);
   while (parent !== "." && (await removeFromWorkspace(workspace, parent, "folder", "none"))) parent = posix.dirname(parent);
 }

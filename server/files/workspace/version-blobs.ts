@@ -1,12 +1,14 @@
 import { createHash, randomUUID } from "node:crypto";
 import { createWriteStream } from "node:fs";
-import { mkdir, rename, rm, stat, writeFile } from "node:fs/promises";
+import { mkdir, readlink, rename, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { FileMode } from "../../../generated/gateway/types.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import type { OpenFile } from "./open-file.ts";
-import { type EntryOptions, nullIfMissing, nullIfOutside, openInside } from "./workspace-path.ts";
+import { type EntryOptions, nullIfMissing, nullIfOutside, openInside, withEntry } from "./workspace-path.ts";
 
 /** Maximum size of a file that is read into memory, in bytes. Larger ones are streamed. */
 const WHOLE_BYTES = 256 * 1024;
@@ -15,6 +17,36 @@ const WHOLE_BYTES = 256 * 1024;
 export interface Content {
   size: number;
   hash: string;
+}
+
+/** A content with its mode, unless that was not recorded. */
+export interface Version extends Content {
+  mode?: FileMode;
+}
+
+/** An open file, or the target of a link. */
+export type OpenVersion = Pick<OpenFile, "size" | "mode" | "read" | "pieces" | "close">;
+
+/** Opens a file or link of a workspace in order to store a version of it. Follows no link. Otherwise like `openContent`. */
+export async function openVersion(workspace: string, path: string): Promise<OpenVersion | null> {
+  const file = await openContent(workspace, path, { follows: "none" });
+  if (file !== null) return file;
+  const target = await withEntry(workspace, path, { follows: "none" }, async ({ folder, location, facts }) => {
+    // It may have been replaced meanwhile.
+    const read = facts?.isSymbolicLink() ? await readlink(location, "buffer").catch(() => null) : null;
+    if (read !== null) folder.assertInPlace();
+    return read;
+  }).catch((error: NodeJS.ErrnoException) => (error instanceof GatewayError ? nullIfOutside(error) : nullIfMissing(error)));
+  if (target === null) return null;
+  return {
+    size: target.length,
+    mode: "link",
+    read: async () => target,
+    pieces: async function* () {
+      yield target;
+    },
+    close: async () => undefined,
+  };
 }
 
 /** Opens a workspace file in order to read all of it. Returns null if it is missing, outside, unreadable, or too sparse for that. */
@@ -26,7 +58,7 @@ export async function openContent(workspace: string, path: string, options?: Pic
 }
 
 /** Returns the hash of the content of an open file, and closes it. */
-export async function hashOf(file: OpenFile): Promise<string> {
+export async function hashOf(file: OpenVersion): Promise<string> {
   const hash = createHash("sha256");
   for await (const chunk of file.pieces()) hash.update(chunk);
   return hash.digest("hex");
@@ -46,9 +78,10 @@ export class VersionBlobs {
    * Stores the content of an open file, and closes it. If the file exceeds `iterationBytes` or has the known hash, only its size and hash are
    * computed.
    */
-  async keep(file: OpenFile, knownHash?: string): Promise<Content> {
+  async keep(file: OpenVersion, knownHash?: string): Promise<Required<Version>> {
     try {
-      return file.size <= WHOLE_BYTES ? await this.keepBytes(await file.read(WHOLE_BYTES), knownHash) : await this.#copy(file, knownHash);
+      const kept = file.size <= WHOLE_BYTES ? this.keepBytes(await file.read(WHOLE_BYTES), knownHash) : this.#copy(file, knownHash);
+      return { ...(await kept), mode: file.mode };
     } finally {
       await file.close();
     }
@@ -66,7 +99,7 @@ export class VersionBlobs {
     return { size: bytes.length, hash };
   }
 
-  async #copy(file: OpenFile, knownHash: string | undefined): Promise<Content> {
+  async #copy(file: OpenVersion, knownHash: string | undefined): Promise<Content> {
     const hash = createHash("sha256");
     let size = 0;
     const isTooLarge = file.size > LIMITS.iterationBytes;

@@ -5,13 +5,16 @@ import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../../core/storage/kept-answer.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { modeField } from "../../files/workspace/file-mode.ts";
 import type { FilesService } from "../../files/workspace/files-service.ts";
+import { obstaclesOf } from "../../files/workspace/obstacles.ts";
 import type { RestoreTarget } from "../../files/workspace/staged-restore.ts";
-import { normalizePath, resolveInside } from "../../files/workspace/workspace-path.ts";
+import { normalizePath } from "../../files/workspace/workspace-path.ts";
 import type { CopyRemover } from "../agent/copy-remover.ts";
 import type { Query } from "../history/history.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
+import { workspaceOf } from "../workspace-of.ts";
 import { planRewind } from "./rewind-plan.ts";
 import { countUnversionedChanges, startOfTurn, type TurnStart, wasLastTurnInterrupted } from "./rewind-queries.ts";
 
@@ -45,7 +48,7 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
       session.betweenTurns(true, async () => {
         const { query, start } = await this.#startOf(turnId, session);
         const afterSeq = start.seq - 1;
-        const plan = await planRewind(this.#options.storage.layout, session.record.id, query, start);
+        const plan = await planRewind(this.#options.storage.layout, session.record, query, start);
         if (await wasLastTurnInterrupted(query, afterSeq)) {
           const restored = new Set(plan.targets.map(({ path }) => path));
           for (const path of await session.unrecordedFiles()) if (!restored.has(path)) plan.left.add(path);
@@ -77,7 +80,8 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
    * Restores a version of a file, and returns the number of the new version.
    *
    * @param keep returns the answer to store with the change, by this number; null if the request has no key
-   * @throws GatewayError FILE_NOT_FOUND, ITERATION_NOT_FOUND, FILE_TOO_LARGE, PATH_OUTSIDE_WORKSPACE, TURN_IN_PROGRESS, SESSION_ARCHIVED
+   * @throws GatewayError FILE_NOT_FOUND, ITERATION_NOT_FOUND, FILE_TOO_LARGE, PATH_OUTSIDE_WORKSPACE, TURN_IN_PROGRESS,
+   * SESSION_ARCHIVED, CONFLICT
    */
   async restoreVersion(given: string, iteration: number, call: SessionCall, keep: KeepAnswer<number> = keepNothing): Promise<number> {
     const { session, membership } = call;
@@ -89,9 +93,11 @@ export class RestoreService implements RestoringHandlers<SessionCall> {
         const versions = await this.#options.files.iterations(session, path);
         const version = versions.find((one) => one.iteration === iteration);
         if (version === undefined) throw new GatewayError("ITERATION_NOT_FOUND", `The file has no iteration ${iteration}.`);
-        await resolveInside(this.#options.storage.layout.workspace(session.record.id), path);
+        const obstacles = await obstaclesOf(workspaceOf(this.#options.storage.layout, session.record), path, new Set());
+        if (obstacles === null) throw new GatewayError("CONFLICT", "Another file is in the way of this one. Move or delete it first.");
+        const mode = await this.#options.files.modeOf(session, path, iteration);
         newest = versions.at(-1)?.iteration ?? iteration;
-        const target: RestoreTarget = { path, size: version.size, hash: version.hash };
+        const target: RestoreTarget = { path, size: version.size, hash: version.hash, ...modeField(mode), obstacles };
         await session.restoreFiles(
           [target],
           { afterSeq: session.log.lastSeq, forgetsAgent: false },

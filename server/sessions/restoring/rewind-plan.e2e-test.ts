@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { lstat, mkdir, readdir, readFile, stat, truncate, utimes } from "node:fs/promises";
+import { lstat, mkdir, readdir, readFile, readlink, stat, truncate, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { expect, test } from "vitest";
@@ -79,14 +79,59 @@ test("files without a version stay when a turn has moved them, and versioned one
   expect(await filesOf(work)).toEqual({ ".gitignore": "data/", app: "code", "by-hand": "placed", "results/a": "a", "results/b": "b" });
 });
 
-test("a rewind neither deletes nor writes through links, and keeps a file that has replaced one", async () => {
+test("a rewind neither deletes nor writes through links, and restores a link that a file has replaced", async () => {
   const work = await Work.begin();
   await run(work, "mkdir real old; echo real > real/x; echo old > old/x; echo a > a; echo b > b; ln -s b link");
   const turn = await run(work, "mkdir new; echo new > new/x; rm link; echo file > link");
   await run(work, "rm -r new old a; ln -s real new; ln -s real old; ln -s b a");
-  expect(await rewind(work, turn)).toEqual(["link"]);
+  expect(await rewind(work, turn)).toEqual([]);
+  expect((await readdir(work.at(""))).sort()).toEqual(["a", "b", "link", "old", "real"]);
+  expect(await readlink(work.at("link"))).toBe("b");
   expect((await lstat(work.at("a"))).isFile()).toBe(true);
-  expect(await filesOf(work)).toMatchObject({ a: "a", b: "b", link: "file", "old/x": "old", "real/x": "real" });
+  expect(await filesOf(work)).toMatchObject({ a: "a", b: "b", "old/x": "old", "real/x": "real" });
+});
+
+/** Returns the type, mode and content of everything in a workspace. */
+function stateOf(workspace: string): string[] {
+  const script = `find . -type l -exec sh -c 'echo "$1 -> $(readlink "$1")"' - {} \\; -o -type f -exec cksum {} \\; -perm -100 -print`;
+  return execFileSync("sh", ["-c", script], { cwd: workspace, encoding: "utf8" }).split("\n").sort();
+}
+
+test.each([false, true])("modes and links are rewound and forked (after a restart: %s)", async (restarts) => {
+  let work = await Work.begin();
+  const create = (at: string) =>
+    `mkdir -p ${at}/dir; cd ${at}; echo x | tee plain script gone file dir/x; chmod +x script gone; printf plain > same; ` +
+    "ln -s plain changed; ln -s nowhere deleted; ln -s dir folder";
+  await mkdir(work.at(""), { recursive: true });
+  execFileSync("sh", ["-ec", create("placed")], { cwd: work.at("") });
+  await run(work, create("made"));
+  const before = stateOf(work.at(""));
+  if (restarts) work = await work.restart();
+  const change =
+    "chmod +x plain; chmod -x script; rm -r gone changed deleted file dir folder same; ln -s .. changed; ln -s plain created; " +
+    "ln -s script file; ln -s .. dir; ln -s plain same; mkdir folder; echo y > folder/y";
+  const turn = await run(work, `(cd placed; ${change}); cd made; ${change}`);
+  expect(turn.changes).toContain("made/plain modified");
+  if (restarts) work = await work.restart();
+  const response = await work.gateway.request("POST", `/api/v1/sessions/${work.sessionId}/fork`, { body: {} });
+  const { id } = (await response.json()) as { id: string };
+  expect(stateOf(new Layout(work.gateway.dataDir).workspace(id))).toEqual(stateOf(work.at("")));
+  expect(await rewind(work, turn)).toEqual([]);
+  expect(stateOf(work.at(""))).toEqual(before);
+  expect((await run(work, "true")).changes).toEqual([]);
+});
+
+test("a single version is restored with its mode, in the place of a link, and not in that of other files", async () => {
+  const work = await Work.begin();
+  const restore = (path: string, iteration: number, reply: "ack" | "error" = "ack") =>
+    work.client.request({ type: "restore_file", sessionId: work.sessionId, path, iteration }, reply);
+  await run(work, "mkdir dir other; echo x | tee script dir/x; echo kept > other/x; chmod +x script; ln -s nowhere link");
+  const before = stateOf(work.at(""));
+  await run(work, "rm -r script dir link; ln -s other/x script; ln -s other dir; echo file > link");
+  for (const path of ["script", "dir/x", "link"]) await restore(path, 1);
+  expect(stateOf(work.at(""))).toEqual(before);
+  expect(await restore("dir", 1, "error")).toMatchObject({ code: "CONFLICT" });
+  expect((await run(work, "true")).changes).toEqual([]);
 });
 
 test("edits after the last turn get a version before a rewind replaces or deletes them", async () => {

@@ -1,13 +1,16 @@
 import { readFile, stat } from "node:fs/promises";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Layout } from "../../core/storage/layout.ts";
+import { isSameMode, modeField } from "../../files/workspace/file-mode.ts";
 import { IgnoredFolders, readRules } from "../../files/workspace/ignored-folders.ts";
+import { obstaclesOf } from "../../files/workspace/obstacles.ts";
 import { presentFile } from "../../files/workspace/present-files.ts";
 import type { RestoreTarget } from "../../files/workspace/staged-restore.ts";
 import { hashOf, openContent } from "../../files/workspace/version-blobs.ts";
-import { listFolder, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import { nullIfMissing, nullIfOutside, resolveInside, withEntry } from "../../files/workspace/workspace-path.ts";
+import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { Query } from "../history/history.ts";
+import type { SessionRecord } from "../session-record.ts";
+import { workspaceOf } from "../workspace-of.ts";
 import { type ChangedFile, filesChangedAfter, hadSkippedFiles, type TurnStart } from "./rewind-queries.ts";
 
 /** Changes that bring a workspace back to the start of a turn. */
@@ -24,9 +27,9 @@ type Change = RestoreTarget & { readonly newest: string | null };
 const CLOCK_LAG_MS = 30;
 
 /** Plans a rewind. It deletes a file only if the file is known not to have existed, and if no earlier content is lost with it. */
-export async function planRewind(layout: Layout, sessionId: string, query: Query, start: TurnStart): Promise<RewindPlan> {
-  const workspace = layout.workspace(sessionId);
-  const blobOf = (hash: string) => layout.blob(sessionId, hash);
+export async function planRewind(layout: Layout, record: SessionRecord, query: Query, start: TurnStart): Promise<RewindPlan> {
+  const workspace = workspaceOf(layout, record);
+  const blobOf = (hash: string) => layout.blob(record.id, hash);
   const isStored = async (hash: string) => (await stat(blobOf(hash)).catch(nullIfMissing)) !== null;
   const files = await filesChangedAfter(query, start.seq - 1);
   const mayHaveExisted = await unrecordedCheck(workspace, files, blobOf, query, start);
@@ -35,10 +38,12 @@ export async function planRewind(layout: Layout, sessionId: string, query: Query
   for (const file of files) {
     const { path, newest, size, earlier } = file;
     const isUnknown = file.hash === null && (earlier === "unknown" || (earlier === null && (await mayHaveExisted(file))));
+    const isSame = file.hash === newest && (newest === null || isSameMode(file.mode ?? undefined, file.newestMode ?? undefined));
     if (isUnknown) left.add(path);
-    else if (file.hash !== newest) changes.push({ path, size: file.hash === null ? 0 : size, hash: file.hash, newest });
+    else if (!isSame) changes.push({ path, size: file.hash === null ? 0 : size, hash: file.hash, ...modeField(file.mode), newest });
     // A later turn has deleted or moved the file. Its first version is the closest to the earlier state.
-    if (isUnknown && newest === null && earlier === "unknown") changes.push({ path, size: file.firstSize, hash: file.firstHash, newest });
+    if (isUnknown && newest === null && earlier === "unknown")
+      changes.push({ path, size: file.firstSize, hash: file.firstHash, ...modeField(file.firstMode), newest });
   }
 
   const targets: RestoreTarget[] = [];
@@ -47,13 +52,15 @@ export async function planRewind(layout: Layout, sessionId: string, query: Query
   for (const change of changes) (change.hash === null || (await isStored(change.hash)) ? ordinary : unstored).push(change);
   // Content without a stored version returns only if a turn has moved it to a file that is deleted or replaced now.
   const sources = new Set<string>();
-  for (const { path, size, hash } of unstored) {
-    const candidates = ordinary.filter((other) => other.newest === hash && !sources.has(other.path));
+  for (const change of unstored) {
+    const { path, size, hash, mode, newest } = change;
+    // A file of which only the mode has changed is its own source.
+    const candidates = newest === hash ? [change] : ordinary.filter((other) => other.newest === hash && !sources.has(other.path));
     const source = await findUnchanged(workspace, candidates);
     // The only copy of a content must not depend on other deletions, which may still be dropped.
     const obstacles = source && (await obstaclesOf(workspace, path, new Set(source.hash === null ? [source.path] : [])));
     if (source && obstacles) {
-      targets.push({ path, size, hash, source: source.path, obstacles });
+      targets.push({ path, size, hash, ...modeField(mode), source: source.path, obstacles });
       sources.add(source.path);
     } else left.add(path);
   }
@@ -64,10 +71,10 @@ export async function planRewind(layout: Layout, sessionId: string, query: Query
   }
   const remaining = ordinary.filter(({ path, newest }) => newest === null || !left.has(path));
   const deletions = new Set(remaining.flatMap(({ path, hash }) => (hash === null ? [path] : [])));
-  for (const { path, size, hash } of remaining) {
+  for (const { path, size, hash, mode } of remaining) {
     const obstacles = hash === null ? [] : await obstaclesOf(workspace, path, deletions);
     if (obstacles === null) left.add(path);
-    else targets.push({ path, size, hash, obstacles });
+    else targets.push({ path, size, hash, ...modeField(mode), obstacles });
   }
   return { targets: targets.sort((one, other) => (one.path < other.path ? -1 : 1)), left };
 }
@@ -109,24 +116,4 @@ async function findUnchanged(workspace: string, candidates: readonly Change[]): 
     if (file !== null && (await hashOf(file)) === newest) return candidate;
   }
   return null;
-}
-
-/**
- * Returns the links and folders that turns have put in the way of a file, innermost first. Returns null if a file that stays is in the way.
- */
-async function obstaclesOf(workspace: string, path: string, deletions: ReadonlySet<string>): Promise<string[] | null> {
-  // Find the innermost entry on the way whose own folders are real.
-  for (let at = path; at !== ""; at = at.slice(0, Math.max(at.lastIndexOf("/"), 0))) {
-    const entry = await withEntry(workspace, at, { follows: "none" }, async ({ facts }) => ({ facts })).catch(nullIfOutside);
-    if (entry === null) continue;
-    const { facts } = entry;
-    if (facts?.isSymbolicLink()) return [at];
-    if (at !== path) return facts === null || facts.isDirectory() || deletions.has(at) ? [] : null;
-    if (!facts?.isDirectory()) return [];
-    const inner = await listFolder(workspace, path, Number.POSITIVE_INFINITY, LIMITS.workspaceFiles);
-    if (inner.length >= LIMITS.workspaceFiles || inner.some((one) => one.type === "file" && !deletions.has(one.path))) return null;
-    return [...inner.flatMap((one) => (one.type === "file" ? [] : [one.path])).reverse(), path];
-  }
-  // The workspace is missing, or was replaced by a link.
-  return resolveInside(workspace, "").then(() => [], nullIfOutside);
 }

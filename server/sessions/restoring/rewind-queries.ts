@@ -1,4 +1,4 @@
-import type { FileChanged } from "../../../generated/gateway/types.ts";
+import type { FileChanged, FileMode } from "../../../generated/gateway/types.ts";
 import { CONVERSATION, type Query } from "../history/history.ts";
 
 /** A file that has changed after an event. */
@@ -10,12 +10,17 @@ export interface ChangedFile {
   readonly hash: string | null;
   /** Size of that version in bytes. */
   readonly size: number;
+  /** Mode of that version; null if it was not recorded. */
+  readonly mode: FileMode | null;
+  /** Mode of the newest version. */
+  readonly newestMode: FileMode | null;
   /** `earlier` of the first change after the event; null if it was not recorded. */
   readonly earlier: NonNullable<FileChanged["earlier"]> | null;
   /** Hash of the version that the first change has produced. */
   readonly firstHash: string;
   /** Size of that version in bytes. */
   readonly firstSize: number;
+  readonly firstMode: FileMode | null;
 }
 
 /** Start of a turn. */
@@ -33,20 +38,25 @@ const START = `
  * The state of a file at an event is that after the last change up to the event, or the baseline of the first change after it. Of the rows
  * of a path, SQLite returns the columns of the one with the highest or lowest `seq`.
  */
+// @reads file_iterations: leads to the event with the mode of the newest version.
 // @reads files: compares the current files with the log in one query.
 const CHANGED = `
   WITH earlier AS (
       SELECT json ->> '$.path' AS path, iif(json ->> '$.change' = 'deleted', NULL, json ->> '$.hash') AS hash, json ->> '$.size' AS size,
-        max(seq)
+        json ->> '$.mode' AS mode, max(seq)
       FROM events WHERE seq <= ? AND type IN ('file_changed', 'file_restored') GROUP BY json ->> '$.path'),
     later AS (
       SELECT json ->> '$.path' AS path, type, json, min(seq)
       FROM events WHERE seq > ? AND type IN ('file_changed', 'file_restored') GROUP BY json ->> '$.path')
   SELECT path, iif(files.deleted, NULL, files.hash) AS newest,
-    coalesce(json ->> '$.baseline.hash', earlier.hash) AS hash, coalesce(json ->> '$.baseline.size', earlier.size, 0) AS size,
+    coalesce(json ->> '$.baseline.hash', iif(json ->> '$.earlier' IS 'absent', NULL, earlier.hash)) AS hash,
+    coalesce(json ->> '$.baseline.size', earlier.size, 0) AS size,
+    iif(json ->> '$.baseline.hash' IS NULL, earlier.mode, json ->> '$.baseline.mode') AS mode,
+    (SELECT last.json ->> '$.mode' FROM file_iterations AS version JOIN events AS last USING (seq)
+      WHERE version.path = files.path AND version.iteration = files.iteration) AS newestMode,
     CASE WHEN json ->> '$.change' <> 'created' THEN 'unknown' WHEN type = 'file_restored' THEN 'absent' ELSE json ->> '$.earlier' END
       AS earlier,
-    json ->> '$.hash' AS firstHash, json ->> '$.size' AS firstSize
+    json ->> '$.hash' AS firstHash, json ->> '$.size' AS firstSize, json ->> '$.mode' AS firstMode
   FROM later JOIN files USING (path) LEFT JOIN earlier USING (path) ORDER BY path`;
 
 /** The reports of skipped files from the last turn that starts before an event on. */

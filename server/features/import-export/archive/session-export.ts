@@ -143,5 +143,5 @@ function versionsOf(layout: Layout, sessionId: string): string[] {
 async function baselineOf(layout: Layout, sessionId: string): Promise<ArchivedBaselineFile[]> {
   if (!existsSync(layout.baseline(sessionId))) return [];
   const index = await new BaselinePack(layout, sessionId).readIndex();
-  return [...index].map(([path, { iteration, size, hash, deleted, offset }]) => ({ path, iteration, size, hash, deleted, offset }));
+  return [...index].map(([path, { stamp: _, ...version }]) => ({ path, ...version }));
 }

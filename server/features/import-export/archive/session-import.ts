@@ -5,6 +5,7 @@ import type { ArchivedSession, DurableEvent } from "../../../../generated/gatewa
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { isHash } from "../../../core/storage/content-hash.ts";
 import { BaselinePack } from "../../../files/workspace/baseline-pack.ts";
+import { modeField } from "../../../files/workspace/file-mode.ts";
 import { normalizePath } from "../../../files/workspace/workspace-path.ts";
 import { newRecord, type SessionRecord } from "../../../sessions/session-record.ts";
 import { SYSTEM_USER } from "../../../sessions/state/session-state.ts";
@@ -167,7 +168,10 @@ class SessionImport {
     }
     if (baseline.length === 0) return;
     await new BaselinePack(staging, id).writeIndex(
-      baseline.map(({ path, iteration, size, hash, deleted, offset }) => [path, { iteration, size, hash, deleted, offset, stamp: null }]),
+      baseline.map(({ path, iteration, size, hash, mode, deleted, offset }) => [
+        path,
+        { iteration, size, hash, ...modeField(mode), deleted, offset, stamp: null },
+      ]),
     );
   }
 

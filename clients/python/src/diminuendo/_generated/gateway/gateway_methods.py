@@ -663,6 +663,7 @@ class GatewayMethods(ABC):
         *,
         session_id: SessionId,
         turn_id: TurnId,
+        confirm: Optional[bool] = None,
     ) -> Ack:
         """Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does
         not remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all
@@ -673,13 +674,20 @@ class GatewayMethods(ABC):
         Arguments:
 
         - turn_id: First turn to rewind.
+        - confirm: Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
+          rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
         """
         reply: Ack = await self.request(
             "rewind_session",
-            {
-                "sessionId": session_id,
-                "turnId": turn_id,
-            },
+            gathered(
+                {
+                    "sessionId": session_id,
+                    "turnId": turn_id,
+                },
+                {
+                    "confirm": confirm,
+                },
+            ),
         )
         return reply
 

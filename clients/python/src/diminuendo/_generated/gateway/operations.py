@@ -1141,6 +1141,7 @@ class SessionsOperations:
         session_id: SessionId,
         turn_id: TurnId,
         idempotency_key: Optional[str] = None,
+        confirm: Optional[bool] = None,
     ) -> TurnReference:
         """Rewinds a turn and all later ones. The conversation and the files are then as before that turn, and the agent does not remember
         the rewound turns. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no
@@ -1154,6 +1155,8 @@ class SessionsOperations:
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
           different request, or if the first request is still being processed.
         - turn_id: First turn to rewind.
+        - confirm: Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
+          rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
         """
         request = Request(
             "POST",
@@ -1169,9 +1172,14 @@ class SessionsOperations:
             ),
             statuses=[202],
             takes_key=True,
-            body={
-                "turnId": turn_id,
-            },
+            body=gathered(
+                {
+                    "turnId": turn_id,
+                },
+                {
+                    "confirm": confirm,
+                },
+            ),
         )
         answer = await self._requester.request(request)
         body: TurnReference = answer.body

@@ -1982,7 +1982,9 @@ class CheckpointCreated(TypedDict):
 
 
 class CheckpointFailed(TypedDict):
-    """A checkpoint could not be taken. The turn is not affected. A rewind to this point restores the versions of files only."""
+    """A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the
+    versions of files only.
+    """
 
     type: Literal["checkpoint.failed"]
     sessionId: SessionId
@@ -3200,6 +3202,17 @@ class UsageUpdated(TypedDict):
 Iteration: TypeAlias = int
 """Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file."""
 
+FileMode: TypeAlias = Literal[
+    "file",
+    "executable",
+    "link",
+]
+"""Type of a version of a file. Absent if the gateway has not recorded it; the version is then a regular file, executable or not.
+- `file`: a regular file that is not executable.
+- `executable`: a regular file that its owner may run.
+- `link`: a symbolic link. The content of the version is its target, which is never followed.
+"""
+
 
 class FileBaseline(TypedDict):
     """Version of a file that no event of its own has reported, because the file was placed in the workspace outside of a turn. Its number is
@@ -3210,6 +3223,7 @@ class FileBaseline(TypedDict):
     """Size in bytes."""
     hash: ContentHash
     """SHA-256 hash of the content."""
+    mode: NotRequired[FileMode]
 
 
 class FileChanged(TypedDict):
@@ -3232,8 +3246,10 @@ class FileChanged(TypedDict):
     """Size in bytes; 0 for a deleted file."""
     hash: ContentHash
     """SHA-256 hash of this version. For a deleted file, that of its last version."""
+    mode: NotRequired[FileMode]
+    """Type of this version. Absent for a deleted file."""
     change: Literal["created", "modified", "deleted"]
-    """Kind of change."""
+    """Kind of change. A file is also modified if only its mode has changed."""
     baseline: NotRequired[FileBaseline]
     """Version before this change. Present if no event has reported it."""
     earlier: NotRequired[Literal["absent", "unknown"]]
@@ -3341,6 +3357,8 @@ class FileRestored(TypedDict):
     """Size in bytes; 0 for a deleted file."""
     hash: ContentHash
     """SHA-256 hash of this version. For a deleted file, that of its last version."""
+    mode: NotRequired[FileMode]
+    """Type of this version. Absent for a deleted file."""
     change: Literal["created", "modified", "deleted"]
     """Kind of change. A file is deleted if it did not exist at that time."""
     baseline: NotRequired[FileBaseline]
@@ -3368,7 +3386,7 @@ class SessionRewound(TypedDict):
     pathsLeft: NotRequired[list[WorkspacePath]]
     """Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`."""
     checkpoint: NotRequired[GitObjectId]
-    """Checkpoint that the repository of the workspace was restored to. Absent if the turn had none."""
+    """Checkpoint that the repository of the workspace is restored to. Absent if the turn had none. If git fails, `checkpoint.failed` follows."""
     userId: UserId
     """User who rewound the turns."""
 
@@ -5836,6 +5854,10 @@ class Rewind(TypedDict):
 
     turnId: TurnId
     """First turn to rewind."""
+    confirm: NotRequired[bool]
+    """Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
+    rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
+    """
 
 
 class RewindPreview(TypedDict):
@@ -5867,6 +5889,10 @@ class RewindSession(TypedDict):
     sessionId: SessionId
     turnId: TurnId
     """First turn to rewind."""
+    confirm: NotRequired[bool]
+    """Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
+    rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
+    """
 
 
 class RoleDefinition(TypedDict):

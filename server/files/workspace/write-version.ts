@@ -1,0 +1,78 @@
+import { randomUUID } from "node:crypto";
+import { constants, type Stats } from "node:fs";
+import { copyFile, lstat, open, readFile, readlink, rename, symlink, unlink, writeFile } from "node:fs/promises";
+import type { FileMode } from "../../../generated/gateway/types.ts";
+import { notFolder } from "../../core/util/open-folder.ts";
+import { whenNotHeld } from "../../core/util/work-guard.ts";
+import { modeOf } from "./file-mode.ts";
+import type { WorkspaceEntry } from "./path-walk.ts";
+import { PERMISSIONS } from "./workspace.ts";
+import { normalizePath, nullIfMissing, READ_ENTRY, withEntry } from "./workspace-path.ts";
+
+/** Path of a stored version outside of every workspace, or its bytes. */
+type VersionContent = string | Buffer;
+
+/**
+ * Writes a version of a file or link into a workspace atomically, and creates its folders. Follows no link: one at the path is replaced.
+ * Fails with the code `ENOTDIR` if a file or link is in the place of a folder.
+ *
+ * @param mode undefined if it was not recorded; the file then keeps its permissions
+ */
+export function writeVersion(workspace: string, path: string, content: VersionContent, mode: FileMode | undefined): Promise<void> {
+  return withPlace(workspace, path, async (entry) => {
+    const temporary = entry.folder.entry(`.${randomUUID()}.tmp`);
+    try {
+      await createVersion(temporary, content, mode);
+      await place(temporary, entry, mode);
+    } catch (error) {
+      await unlink(temporary).catch(nullIfMissing);
+      throw error;
+    }
+  });
+}
+
+/** Creates a file or link that does not exist yet. A copy shares its blocks if the file system supports it. */
+export async function createVersion(location: string, content: VersionContent, mode: FileMode | undefined): Promise<void> {
+  if (mode === "link") await symlink(typeof content === "string" ? await readFile(content) : content, location);
+  else if (typeof content === "string") await copyFile(content, location, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
+  else await writeFile(location, content, { flag: "wx" });
+}
+
+/** Moves the result of `createVersion` into a workspace on the same file system, or copies it to another. Otherwise like `writeVersion`. */
+export async function moveVersion(workspace: string, path: string, source: string, mode: FileMode | undefined): Promise<void> {
+  try {
+    await withPlace(workspace, path, (entry) => place(source, entry, mode));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "EXDEV") throw error;
+    const content = (await lstat(source)).isSymbolicLink() ? await readlink(source, "buffer") : source;
+    await writeVersion(workspace, path, content, mode);
+    await unlink(source);
+  }
+}
+
+async function withPlace(workspace: string, path: string, write: (entry: WorkspaceEntry) => Promise<void>): Promise<void> {
+  await whenNotHeld();
+  if ((await withEntry(workspace, normalizePath(path), { follows: "none", createsFolders: true }, write)) === null) throw notFolder();
+}
+
+async function place(source: string, { folder, location, facts }: WorkspaceEntry, mode: FileMode | undefined): Promise<void> {
+  if (mode !== "link") {
+    // `chmod` would follow a link that has taken the place of the file.
+    const file = await open(source, READ_ENTRY);
+    try {
+      await file.chmod(permissionsOf(facts?.isFile() ? facts : await file.stat(), mode));
+    } finally {
+      await file.close();
+    }
+  }
+  await whenNotHeld();
+  folder.assertInPlace();
+  await rename(source, location);
+}
+
+/** Returns the permissions of a file for a mode. As in git, whoever may read an executable may run it. */
+function permissionsOf(facts: Stats, mode: FileMode | undefined): number {
+  const bits = facts.mode & PERMISSIONS;
+  if (mode === undefined || mode === modeOf(facts)) return bits;
+  return mode === "executable" ? bits | 0o100 | ((bits & 0o044) >> 2) : bits & ~0o111;
+}
