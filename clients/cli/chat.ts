@@ -76,7 +76,7 @@ async function talk(
   client: DiminuendoClient,
   session: JoinedSession,
   identity: Identity,
-  { url, sessionId }: ChatOptions,
+  { url, token, sessionId }: ChatOptions,
 ): Promise<boolean> {
   const style = styleOf(process.stdout);
   const terminal = new Terminal(process.stdin, process.stdout, {
@@ -84,7 +84,9 @@ async function talk(
     end: () => conversation.end(),
     interrupt: () => conversation.interrupt(),
   });
-  const conversation = new Conversation(client, session, terminal, style);
+  const previewRewind = async (turnId: string) =>
+    (await clientsOf({ url, token }).rest.sessionRewinds.preview({ sessionId: session.id, turnId })).body;
+  const conversation = new Conversation(client, session, terminal, style, previewRewind);
   const interrupt = () => conversation.interrupt();
   process.on("SIGINT", interrupt);
   terminal.print(`${heading(session.snapshot.session, url, identity, style)}\n`);

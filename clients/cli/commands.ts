@@ -10,6 +10,7 @@ const FILES = await Promise.all([
   import("./commands/agents.ts"),
   import("./commands/mcp.ts"),
   import("./commands/sessions.ts"),
+  import("./commands/rewind.ts"),
   import("./commands/projects.ts"),
   import("./commands/files.ts"),
   import("./commands/uploads.ts"),

@@ -3,7 +3,11 @@ import { UsageError } from "./arguments.ts";
 
 /** Asks a question in the terminal. Returns whether the answer is yes. @throws UsageError without a terminal */
 export async function isConfirmed(question: string): Promise<boolean> {
-  return /^y(es)?$/i.test(await askToConfirm(`${question} [y/N]`, "--yes"));
+  return isYes(await askToConfirm(`${question} [y/N]`, "--yes"));
+}
+
+export function isYes(answer: string): boolean {
+  return /^y(es)?$/i.test(answer.trim());
 }
 
 /**

@@ -35,7 +35,7 @@ async function converse(snapshot: Partial<StateSnapshot> = {}, { interactive = t
       asked = label;
     },
   };
-  const conversation = new Conversation(client, await joined, screen, plain);
+  const conversation = new Conversation(client, await joined, screen, plain, () => Promise.reject(new Error("No preview.")));
   conversation.start();
   return { gateway, connection, conversation, printed: () => printed, asked: () => asked, wait: until };
 }

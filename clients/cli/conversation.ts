@@ -4,16 +4,19 @@ import {
   type DiminuendoClient,
   GatewayError,
   type JoinedSession,
+  type RewindPreview,
   type SessionItem,
   type StateChange,
 } from "#sdk";
 import { advance, EMPTY_VIEW } from "#sdk/view";
+import { isYes } from "./confirmation.ts";
 import { reasonOf } from "./failure.ts";
 import { retryLine } from "./format-event.ts";
 import { HELP, type InputLine, readLine } from "./input-line.ts";
 import { file, files, history, sessions } from "./listings.ts";
 import { type Question, questionOf } from "./question.ts";
 import { INITIAL_STATE, type RenderState, render, line as wholeLines } from "./render.ts";
+import { lastTurnOf, rewindPreview } from "./rewind-preview.ts";
 import { harmless, type Style } from "./style.ts";
 
 const HISTORY_LENGTH = 20;
@@ -37,6 +40,7 @@ export class Conversation {
   readonly #session: JoinedSession;
   readonly #screen: Screen;
   readonly #style: Style;
+  readonly #previewRewind: (turnId: string) => Promise<RewindPreview>;
   readonly #resolve: (succeeded: boolean) => void;
   readonly #lines: string[] = [];
   readonly #typed = new Set<string>();
@@ -44,6 +48,8 @@ export class Conversation {
   #asked: Question | null = null;
   /** IDs of the requests that were answered here. The gateway may not have confirmed the answers yet. */
   readonly #answered = new Set<string>();
+  /** The turn whose rewind the next line confirms or declines. */
+  #rewinding: string | null = null;
   #renderState: RenderState = INITIAL_STATE;
   /** `seq` of the last printed event. The promise resolves with each one. */
   #shownSeq = 0;
@@ -57,7 +63,14 @@ export class Conversation {
   #succeeded = true;
   #isLost = false;
 
-  constructor(client: DiminuendoClient, session: JoinedSession, screen: Screen, style: Style) {
+  constructor(
+    client: DiminuendoClient,
+    session: JoinedSession,
+    screen: Screen,
+    style: Style,
+    previewRewind: (turnId: string) => Promise<RewindPreview>,
+  ) {
+    this.#previewRewind = previewRewind;
     this.#client = client;
     this.#session = session;
     this.#screen = screen;
@@ -159,7 +172,10 @@ export class Conversation {
     for (let [line] = this.#lines; line !== undefined; [line] = this.#lines) {
       const question = this.#question;
       const meaning = readLine(line);
-      if (question !== null && isAnswer(question, meaning, line)) {
+      if (question === null && this.#rewinding !== null) {
+        this.#lines.shift();
+        this.#answerRewind(this.#rewinding, line);
+      } else if (question !== null && isAnswer(question, meaning, line)) {
         this.#lines.shift();
         // Text that starts with two slashes is sent with one.
         this.#answer(question, meaning.kind === "say" ? meaning.text : line);
@@ -193,6 +209,7 @@ export class Conversation {
   #prompt(): void {
     const question = this.#question;
     if (question !== null) this.#screen.ask(question.label);
+    else if (this.#rewinding !== null) this.#screen.ask("Rewind? [y/N] ");
     else this.#screen.ask(!this.#isRunning && !this.#busy ? "> " : null);
   }
 
@@ -257,6 +274,13 @@ export class Conversation {
           this.#printLine(history((await this.#client.getHistory({ sessionId, limit: HISTORY_LENGTH })).messages, this.#style)),
         );
         break;
+      case "rewind":
+        this.#runTask(async () => {
+          const turnId = await lastTurnOf(this.#client, sessionId);
+          this.#printLine(rewindPreview(await this.#previewRewind(turnId), this.#style));
+          this.#rewinding = turnId;
+        });
+        break;
       case "files":
         this.#runTask(async () =>
           this.#printLine(files((await this.#client.listFiles({ sessionId, path: meaning.path })).entries, this.#style)),
@@ -269,6 +293,12 @@ export class Conversation {
         this.#runTask(async () => this.#printLine(sessions((await this.#client.listSessions()).sessions, sessionId, this.#style)));
         break;
     }
+  }
+
+  #answerRewind(turnId: string, line: string): void {
+    this.#rewinding = null;
+    if (isYes(line)) this.#runTask(() => this.#client.rewindSession({ sessionId: this.#session.id, turnId, confirm: true }));
+    else this.#printLine(this.#style("dim", "Nothing was rewound."));
   }
 
   async #runTurn(text: string): Promise<void> {

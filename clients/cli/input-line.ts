@@ -2,7 +2,7 @@
 export type InputLine =
   | { kind: "nothing" }
   | { kind: "say"; text: string }
-  | { kind: "stop" | "history" | "sessions" | "help" | "quit" }
+  | { kind: "stop" | "history" | "rewind" | "sessions" | "help" | "quit" }
   | { kind: "steer"; content: string }
   | { kind: "files"; path: string }
   | { kind: "read"; path: string }
@@ -11,6 +11,7 @@ export type InputLine =
 export const HELP = `/stop           stop the running turn (or press Ctrl-C)
 /steer TEXT     send guidance to the running turn
 /history        show the latest messages
+/rewind         undo the last turn; shows its files and asks first
 /files [PATH]   list files of the workspace
 /read PATH      show a file of the workspace
 /sessions       list the tenant's sessions
@@ -31,6 +32,7 @@ export function readLine(line: string): InputLine {
   switch (name) {
     case "stop":
     case "history":
+    case "rewind":
     case "sessions":
     case "help":
     case "quit":

@@ -76,6 +76,10 @@ export const LIMITS = {
   turnVersionBytes: 2147483648,
   /** Maximum number of paths in a `session_rewound`. In entries. */
   rewindPaths: 20,
+  /** Maximum number of paths in each list of the preview of a rewind. In entries. */
+  rewindPreviewPaths: 1000,
+  /** Maximum number of commits in the preview of a rewind. In entries. */
+  rewindPreviewCommits: 100,
   /** Maximum number of entries in a `file_list`. In entries. */
   listedFiles: 5000,
   /** Maximum size of an event. Longer output of an agent is truncated and marked as such. In bytes. */

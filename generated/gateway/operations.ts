@@ -2647,7 +2647,8 @@ export interface SessionsOperations<Call> {
   /**
    * Rewinds a turn and all later ones. The conversation and the files are then as before that turn, and the agent does not remember
    * the rewound turns. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no
-   * such turn.
+   * such turn. A repository also gets its earlier HEAD, branch and index. If git fails at that, the turns are rewound all the same, and the
+   * request fails with `CONFLICT`.
    */
   readonly rewind: (input: SessionsRewindInput, call: Call) => Promise<SessionsRewindResult>;
 

@@ -277,7 +277,7 @@ export type AddressRange = string;
 export interface AffectedFiles {
   /** Number of the files. */
   count: Count;
-  /** Their paths in alphabetical order, at most 1,000. */
+  /** Their paths in alphabetical order, at most `rewindPreviewPaths`. */
   paths: WorkspacePath[];
 }
 
@@ -5443,13 +5443,13 @@ export interface Rewind {
 
 /** What a rewind would do to the workspace as it is now. */
 export interface RewindPreview {
-  /** Files that it would delete. */
+  /** Files that it would delete. `.git` is the repository that a rewound turn has created. */
   deleted: AffectedFiles;
   /** Files that would get their earlier content or mode, or be created again. */
   restored: AffectedFiles;
   /** Files that would stay as they are, because their earlier state is unknown or not stored. */
   left: AffectedFiles;
-  /** Commits that would no longer be checked out, newest first, at most 100. */
+  /** Commits that would no longer be checked out, newest first, at most `rewindPreviewCommits`. */
   commits: CommitSummary[];
   /** Those of `commits` that were pushed or delivered. They stay where they went. */
   deliveredCommits: GitObjectId[];

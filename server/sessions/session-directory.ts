@@ -42,6 +42,11 @@ export class SessionDirectory {
     this.#builder.onTitle = listener;
   }
 
+  /** Sets the function that completes the loading of a session. It must not look up that session. */
+  onLoaded(listener: SessionLoader["onLoaded"]): void {
+    this.#loader.onLoaded = listener;
+  }
+
   /** Opens the registries of all tenants. Resumes the turns that were queued when the gateway exited, and the agents that have outlived it. */
   async openAll(): Promise<void> {
     // A failure has been logged, and must not affect other tenants.

@@ -31,6 +31,8 @@ export interface SessionLoaderOptions extends Pick<SessionBuilderOptions, "stora
 export class SessionLoader {
   readonly #options: SessionLoaderOptions;
   readonly #builder: SessionBuilder;
+  /** Completes what an earlier process has begun for a session, before any request or turn uses it. */
+  onLoaded: ((tenantId: string, session: SessionRuntime) => Promise<void>) | undefined;
 
   constructor(options: SessionLoaderOptions, builder: SessionBuilder) {
     this.#options = options;
@@ -80,6 +82,7 @@ export class SessionLoader {
     } else {
       runtime.recover(open && (await this.#withUnloggedUsage(runtime, open)));
     }
+    await this.onLoaded?.(tenantId, runtime);
     runtime.resume();
     return runtime;
   }

@@ -285,12 +285,7 @@ export class SessionRuntime {
    * @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED, TURN_IN_PROGRESS
    */
   async betweenTurns(withoutAgent: boolean, change: () => Promise<void>): Promise<void> {
-    // The change would create the folder of the session again.
-    if (this.deletion !== null) throw sessionNotFound(this.record.id);
-    if (this.record.archived) throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
-    if (this.isBusy || this.#loop.state.active !== null) {
-      throw new GatewayError("TURN_IN_PROGRESS", "A turn is running or queued. Wait for its end, or stop it.");
-    }
+    this.assertBetweenTurns();
     this.log.assertNotStalled();
     const complete = Promise.withResolvers<void>();
     this.#change = complete.promise;
@@ -301,6 +296,16 @@ export class SessionRuntime {
       this.#change = null;
       if (this.#loop.state.closing === "rewound") this.reopen();
       complete.resolve();
+    }
+  }
+
+  /** Checks that the session can be changed now. @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED, TURN_IN_PROGRESS */
+  assertBetweenTurns(): void {
+    // A change would create the folder of the session again.
+    if (this.deletion !== null) throw sessionNotFound(this.record.id);
+    if (this.record.archived) throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
+    if (this.isBusy || this.#loop.state.active !== null) {
+      throw new GatewayError("TURN_IN_PROGRESS", "A turn is running or queued. Wait for its end, or stop it.");
     }
   }
 

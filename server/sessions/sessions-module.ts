@@ -23,6 +23,7 @@ import { McpServers } from "./mcp/mcp-servers.ts";
 import { type BackgroundSessions, backgroundSessions } from "./owners/background-sessions.ts";
 import { SessionQueueOperations } from "./queue-operations.ts";
 import { RestoreService } from "./restoring/restore-service.ts";
+import { RewindService } from "./restoring/rewind-service.ts";
 import { RewindsOperations } from "./restoring/rewinds-operations.ts";
 import { SessionForker } from "./session-forker.ts";
 import type { SessionParts } from "./session-parts.ts";
@@ -123,7 +124,9 @@ export function sessionsModule(
   const history = new HistoryService(storage);
   const streams = new EventStreams(broadcaster, storage.sessionEvents);
   const files = new FilesService(storage);
-  const restoring = new RestoreService({ storage, files, copies, logger: log });
+  const rewinds = new RewindService({ storage, checkpoints: parts.git.checkpoints, copies, logger: log });
+  directory.onLoaded((tenantId, session) => rewinds.repositories.resume(tenantId, session));
+  const restoring = new RestoreService({ storage, files, rewinds, logger: log });
   const forker = new SessionForker({ storage, directory, sessions, history, mcpServers, scopeOf, git: parts.git });
   const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, layout, log };
   const signIns = new AgentSignIns({ catalogue, run: (signIn) => runSignIn(forSignIns, signIn), keeper: signInKeeper, gateways, now });
@@ -149,7 +152,7 @@ export function sessionsModule(
       sessionMcpServers: new SessionMcpServersOperations(mcpServers),
       agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogue),
       sessionChanges: new ChangesOperations(),
-      sessionRewinds: new RewindsOperations(),
+      sessionRewinds: new RewindsOperations(rewinds),
       sessionFiles: new SessionFilesOperations(files),
       agentSignIns: new AgentSignInsOperations(signIns, { isPersonal: false }),
       personalSignIns: new AgentSignInsOperations(signIns, { isPersonal: true }),

@@ -116,6 +116,12 @@ enum Limit {
   /** Maximum number of paths in a `session_rewound`. */
   @unit("entries") rewindPaths: 20,
 
+  /** Maximum number of paths in each list of the preview of a rewind. */
+  @unit("entries") rewindPreviewPaths: 1000,
+
+  /** Maximum number of commits in the preview of a rewind. */
+  @unit("entries") rewindPreviewCommits: 100,
+
   /** Maximum number of entries in a `file_list`. */
   @unit("entries") listedFiles: 5000,
 

@@ -17,3 +17,10 @@ enum RewindRules {
   /** `rewind_session` does not delete a file whose state before the given turn is unknown, and `session_rewound` reports the file. */
   `WS-REWIND-4`,
 }
+
+/** The preview of a rewind. */
+@requirements("rest-v2")
+enum RewindPreviewRules {
+  /** `GET /api/v1/sessions/{sessionId}/rewind` names the files that a rewind would delete, restore and leave, and changes none. */
+  `REST-REWIND-1`,
+}

@@ -9,13 +9,13 @@ model AffectedFiles {
   /** Number of the files. */
   count: Count;
 
-  /** Their paths in alphabetical order, at most 1,000. */
+  /** Their paths in alphabetical order, at most `rewindPreviewPaths`. */
   paths: WorkspacePath[];
 }
 
 /** What a rewind would do to the workspace as it is now. */
 model RewindPreview {
-  /** Files that it would delete. */
+  /** Files that it would delete. `.git` is the repository that a rewound turn has created. */
   deleted: AffectedFiles;
 
   /** Files that would get their earlier content or mode, or be created again. */
@@ -24,7 +24,7 @@ model RewindPreview {
   /** Files that would stay as they are, because their earlier state is unknown or not stored. */
   left: AffectedFiles;
 
-  /** Commits that would no longer be checked out, newest first, at most 100. */
+  /** Commits that would no longer be checked out, newest first, at most `rewindPreviewCommits`. */
   commits: CommitSummary[];
 
   /** Those of `commits` that were pushed or delivered. They stay where they went. */
@@ -41,7 +41,7 @@ interface SessionRewinds {
   @get
   @permission(Permission.sessionWrite)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.TURN_IN_PROGRESS, ErrorCode.NOT_FOUND)
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.TURN_IN_PROGRESS, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
   preview(
     @path sessionId: SessionId,
 

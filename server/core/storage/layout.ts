@@ -237,6 +237,11 @@ export class Layout {
     return join(this.session(sessionId), "restoring");
   }
 
+  /** File with the change of the repository that a rewind has not completed. */
+  rewindStep(sessionId: string): string {
+    return join(this.session(sessionId), "rewind.json");
+  }
+
   /** Folder with the workspace files that no event has reported. */
   baseline(sessionId: string): string {
     return join(this.session(sessionId), "baseline");

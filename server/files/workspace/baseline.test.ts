@@ -77,7 +77,8 @@ test("a fork has the files from before the first turn, with the content that the
     const workspace = join(work.gateway.dataDir, "sessions", id, "workspace");
     expect(await readFile(join(workspace, "a.txt"), "utf8")).toBe(content);
     expect(await readFile(join(workspace, "deep/b.txt"), "utf8")).toBe("b");
-    for (const path of ["a.txt", "deep/b.txt"]) expect((await stat(join(workspace, path))).mode & 0o777).toBe(0o755);
+    expect((await stat(join(workspace, "a.txt"))).mode & 0o777).toBe(content === "a" ? 0o644 : 0o755);
+    expect((await stat(join(workspace, "deep/b.txt"))).mode & 0o777).toBe(0o755);
   }
 });
 

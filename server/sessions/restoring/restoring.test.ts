@@ -161,7 +161,7 @@ test("a restore whose events are committed is completed after a crash, any other
     [seq, "2"],
   ] as const) {
     await writeFile(join(workspace, "a.txt"), "2");
-    await StagedRestore.stage(layout, sessionId, [target], { afterSeq, forgetsAgent: false });
+    await StagedRestore.stage(layout, { sessionId, workspace }, [target], { afterSeq, forgetsAgent: false });
     const again = await startTestGateway({ dataDir: gateway.dataDir, catalogue: agents.catalogue });
     expect((await again.request("GET", `/api/v1/sessions/${sessionId}`)).status).toBe(200);
     expect(await filesIn(workspace)).toEqual({ "a.txt": content });

@@ -24,7 +24,7 @@ export interface RewindPlan {
 type Change = RestoreTarget & { readonly newest: string | null };
 
 /** Time by which the timestamp of a file may lag behind the start of the turn that has created it. */
-const CLOCK_LAG_MS = 30;
+export const CLOCK_LAG_MS = 30;
 
 /** Plans a rewind. It deletes a file only if the file is known not to have existed, and if no earlier content is lost with it. */
 export async function planRewind(layout: Layout, record: SessionRecord, query: Query, start: TurnStart): Promise<RewindPlan> {

@@ -25,13 +25,22 @@ export interface ChangedFile {
 
 /** Start of a turn. */
 export interface TurnStart {
+  readonly turnId: string;
   readonly seq: number;
   /** Unix milliseconds. */
   readonly ts: number;
 }
 
+/** An event that tells which state the repository had at the start of a turn. */
+export interface CheckpointMark {
+  /** `change`: files have changed, or a crash has hidden whether they have. */
+  readonly kind: "before_turn" | "after_turn" | "failed" | "change";
+  readonly turnId: string | null;
+  readonly checkpoint: string | null;
+}
+
 const START = `
-  SELECT seq, json ->> '$.ts' AS ts FROM ${CONVERSATION}
+  SELECT seq, json ->> '$.turnId' AS turnId, json ->> '$.ts' AS ts FROM ${CONVERSATION}
   WHERE type = 'turn_started' AND json ->> '$.turnId' = ? ORDER BY seq DESC LIMIT 1`;
 
 /**
@@ -68,6 +77,31 @@ const SKIPPED = `
 const LAST_END = `
   SELECT json ->> '$.code' AS code FROM events
   WHERE seq > ? AND type IN ('turn_complete', 'turn_stopped', 'turn_error') AND json ->> '$.withdrawn' IS NULL ORDER BY seq DESC LIMIT 1`;
+
+/** The first event of each kind. */
+const MARKS = `
+  SELECT min(seq) AS seq, json ->> '$.turnId' AS turnId, json ->> '$.checkpoint' AS checkpoint,
+    CASE type WHEN 'checkpoint.created' THEN json ->> '$.moment' WHEN 'checkpoint.failed' THEN 'failed' ELSE 'change' END AS kind
+  FROM events
+  WHERE seq > ? AND type IN ('checkpoint.created', 'checkpoint.failed', 'file_changed', 'file_restored', 'files_skipped', 'turn_error')
+    AND (type <> 'turn_error' OR json ->> '$.code' = 'GATEWAY_RESTARTED') AND kind <> 'other'
+  GROUP BY kind ORDER BY 1`;
+
+/** Returns the first mark of each kind after an event, in the order of the log. */
+export function checkpointMarksAfter(query: Query, seq: number): Promise<CheckpointMark[]> {
+  return query<CheckpointMark>(MARKS, [seq]);
+}
+
+/** Returns the commits that users have delivered or pushed. */
+export async function deliveredCommits(query: Query): Promise<string[]> {
+  const rows = await query<{ id: string }>("SELECT json ->> '$.commit' AS id FROM events WHERE type = 'commit.delivered'", []);
+  return rows.map(({ id }) => id);
+}
+
+/** Whether a rewind was committed after an event. */
+export async function isRewoundAfter(query: Query, seq: number): Promise<boolean> {
+  return (await query("SELECT seq FROM events WHERE seq > ? AND type = 'session_rewound' LIMIT 1", [seq])).length > 0;
+}
 
 /** Returns the start of a turn of the conversation; null if there is no such turn. */
 export async function startOfTurn(query: Query, turnId: string): Promise<TurnStart | null> {

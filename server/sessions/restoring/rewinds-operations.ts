@@ -1,8 +1,15 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { SessionCall } from "../../sessions/session-call.ts";
+import type { SessionCall } from "../session-call.ts";
+import type { RewindService } from "./rewind-service.ts";
 
 export class RewindsOperations implements rest.SessionRewindsOperations<SessionCall> {
-  async preview(): Promise<never> {
-    throw new Error("SEAM");
+  readonly #rewinds: RewindService;
+
+  constructor(rewinds: RewindService) {
+    this.#rewinds = rewinds;
+  }
+
+  preview({ turnId }: rest.SessionRewindsPreviewInput, call: SessionCall) {
+    return this.#rewinds.preview(turnId, call);
   }
 }

@@ -84,6 +84,10 @@ export default {
     "Sessions.steer": running,
     "Sessions.answer": asking,
     "Sessions.rewind": rewindable,
+    SessionRewinds: async (tenant) => {
+      const { path } = await ended(tenant);
+      return { path, query: { turnId: path.turnId } };
+    },
     "Sessions.restoreFile": restorable,
     "Sessions.fork": async (tenant) => ({ ...(await ended(tenant)), body: { seq: undefined } }),
     SessionQueue: queued,

@@ -114,6 +114,12 @@ TURN_VERSION_BYTES: Final = 2147483648
 REWIND_PATHS: Final = 20
 """Maximum number of paths in a `session_rewound`. In entries."""
 
+REWIND_PREVIEW_PATHS: Final = 1000
+"""Maximum number of paths in each list of the preview of a rewind. In entries."""
+
+REWIND_PREVIEW_COMMITS: Final = 100
+"""Maximum number of commits in the preview of a rewind. In entries."""
+
 LISTED_FILES: Final = 5000
 """Maximum number of entries in a `file_list`. In entries."""
 

@@ -696,7 +696,7 @@ class AffectedFiles(TypedDict):
     count: Count
     """Number of the files."""
     paths: list[WorkspacePath]
-    """Their paths in alphabetical order, at most 1,000."""
+    """Their paths in alphabetical order, at most `rewindPreviewPaths`."""
 
 
 AgentKind: TypeAlias = Union[
@@ -5864,13 +5864,13 @@ class RewindPreview(TypedDict):
     """What a rewind would do to the workspace as it is now."""
 
     deleted: AffectedFiles
-    """Files that it would delete."""
+    """Files that it would delete. `.git` is the repository that a rewound turn has created."""
     restored: AffectedFiles
     """Files that would get their earlier content or mode, or be created again."""
     left: AffectedFiles
     """Files that would stay as they are, because their earlier state is unknown or not stored."""
     commits: list[CommitSummary]
-    """Commits that would no longer be checked out, newest first, at most 100."""
+    """Commits that would no longer be checked out, newest first, at most `rewindPreviewCommits`."""
     deliveredCommits: list[GitObjectId]
     """Those of `commits` that were pushed or delivered. They stay where they went."""
     branch: NotRequired[str]

@@ -1,0 +1,143 @@
+import { createHash } from "node:crypto";
+import ignore, { type Ignore } from "ignore";
+import { readRules } from "../../files/workspace/ignored-folders.ts";
+import { openVersion } from "../../files/workspace/version-blobs.ts";
+import { listFolder } from "../../files/workspace/workspace.ts";
+import type { Checkpoint } from "../git/checkpoints.ts";
+import type { Git } from "../git/git.ts";
+
+interface TreeEntry {
+  readonly mode: string;
+  readonly id: string;
+}
+
+type Tree = ReadonlyMap<string, TreeEntry>;
+
+const SUBMODULE = "160000";
+const GIT_MODES = { file: "100644", executable: "100755", link: "120000" } as const;
+const RULES_FILE = ".gitignore";
+/** Maximum number of entries of a workspace that are listed. */
+const MAX_ENTRIES = 1_000_000;
+
+/** The paths of a workspace whose state a checkpoint determines: those that it contains, and those that it would have contained. */
+export class CheckpointScope {
+  readonly #git: Git;
+  readonly #workspace: string;
+  readonly #target: Tree;
+  readonly #present: Tree | null;
+  /** Skipped paths and submodules. */
+  readonly #foreign: ReadonlySet<string>;
+  /** Cached rules by the path of their file. */
+  readonly #rules = new Map<string, Promise<Ignore | null>>();
+
+  private constructor(git: Git, workspace: string, target: Tree, present: Tree | null, skipped: readonly string[]) {
+    this.#git = git;
+    this.#workspace = workspace;
+    this.#target = target;
+    this.#present = present;
+    const submodules = [...target, ...(present ?? [])].flatMap(([path, { mode }]) => (mode === SUBMODULE ? [path] : []));
+    this.#foreign = new Set([...skipped, ...submodules]);
+  }
+
+  /**
+   * @param git git on the store of both checkpoints
+   * @param present state of the workspace now; null if it is unknown
+   */
+  static async read(git: Git, workspace: string, target: Checkpoint, present: Checkpoint | null): Promise<CheckpointScope> {
+    const [before, now] = await Promise.all([readTree(git, target.tree), present && readTree(git, present.tree)]);
+    const skipped = [...target.skipped, ...(present?.skipped ?? [])].map(({ path }) => path);
+    return new CheckpointScope(git, workspace, before, now, skipped);
+  }
+
+  /** Whether restoring the checkpoint gives a file its earlier state. */
+  async covers(path: string): Promise<boolean> {
+    if (this.#target.has(path) && !this.#foreign.has(path)) return true;
+    const names = path.split("/");
+    for (let depth = 1; depth <= names.length; depth++) if (await this.#excludes(names.slice(0, depth), depth < names.length)) return false;
+    return true;
+  }
+
+  /** Returns the files that restoring the checkpoint writes. */
+  async written(): Promise<string[]> {
+    const paths: string[] = [];
+    for (const [path, entry] of this.#target) {
+      if (entry.mode === SUBMODULE) continue;
+      const now = this.#present?.get(path);
+      // A file that is ignored now may still be there.
+      if (!isSame(entry, now ?? (await this.#entryOf(path)))) paths.push(path);
+    }
+    return paths;
+  }
+
+  /** Returns the files that restoring the checkpoint deletes. */
+  async deleted(): Promise<string[]> {
+    const paths: string[] = [];
+    for (const path of await this.#candidates()) if (!this.#target.has(path) && (await this.covers(path))) paths.push(path);
+    return paths;
+  }
+
+  /** Returns the submodules that were at another commit. Restoring does not change their files. */
+  movedSubmodules(): string[] {
+    return [...this.#foreign].filter((path) => {
+      const [before, now] = [this.#target.get(path), this.#present?.get(path)];
+      return this.#present !== null && (before?.mode === SUBMODULE || now?.mode === SUBMODULE) && !isSame(before, now);
+    });
+  }
+
+  /** Returns the present files. If the rules have changed, the present checkpoint lacks some that the earlier ones do not ignore. */
+  async #candidates(): Promise<Iterable<string>> {
+    const present = this.#present;
+    const hasOtherRules = (path: string) => path.split("/").at(-1) === RULES_FILE && !isSame(this.#target.get(path), present?.get(path));
+    if (present !== null && ![...present.keys(), ...this.#target.keys()].some(hasOtherRules)) return present.keys();
+    const opens = async (folder: string) => !(await this.#excludes(folder.split("/"), true));
+    const entries = await listFolder(this.#workspace, "", Number.POSITIVE_INFINITY, MAX_ENTRIES, opens);
+    return entries.flatMap(({ path, type }) => (type === "directory" ? [] : [path]));
+  }
+
+  /** Whether the checkpoint leaves out an entry whose folders it does not leave out. */
+  async #excludes(names: readonly string[], isFolder: boolean): Promise<boolean> {
+    if (names.at(-1) === ".git" || this.#foreign.has(names.join("/"))) return true;
+    // As in git, the rules of the nearest folder with a matching pattern apply, and last those of the repository.
+    for (let depth = names.length - 1; depth >= -1; depth--) {
+      const rules = await this.#rulesIn(depth < 0 ? ".git/info/exclude" : [...names.slice(0, depth), RULES_FILE].join("/"));
+      const result = rules?.test(names.slice(Math.max(depth, 0)).join("/") + (isFolder ? "/" : ""));
+      if (result?.ignored || result?.unignored) return result.ignored;
+    }
+    return false;
+  }
+
+  #rulesIn(path: string): Promise<Ignore | null> {
+    const read = async () => {
+      const entry = this.#target.get(path);
+      // A file in neither checkpoint is ignored itself, and stays.
+      const stored = entry && entry.mode !== SUBMODULE ? this.#git.bytes(["cat-file", "blob", entry.id]) : undefined;
+      const text = await (stored ?? (this.#present?.has(path) ? null : readRules(this.#workspace, path)));
+      return text === null ? null : ignore({ ignorecase: false, allowRelativePaths: true }).add(text.toString());
+    };
+    const rules = this.#rules.get(path) ?? read();
+    this.#rules.set(path, rules);
+    return rules;
+  }
+
+  /** Returns the entry that a file of the workspace would have in a tree; undefined if it does not exist. */
+  async #entryOf(path: string): Promise<TreeEntry | undefined> {
+    const file = await openVersion(this.#workspace, path);
+    if (file === null) return undefined;
+    const hash = createHash("sha1").update(`blob ${file.size}\0`);
+    for await (const piece of file.pieces()) hash.update(piece);
+    return { mode: GIT_MODES[file.mode], id: hash.digest("hex") };
+  }
+}
+
+function isSame(one: TreeEntry | undefined, other: TreeEntry | undefined): boolean {
+  return one?.id === other?.id && one?.mode === other?.mode;
+}
+
+async function readTree(git: Git, tree: string): Promise<Tree> {
+  const entries = new Map<string, TreeEntry>();
+  for (const line of (await git.bytes(["ls-tree", "-r", "-z", tree])).toString().split("\0")) {
+    const [, mode, id, path] = /^(\d+) \w+ (\w+)\t(.+)$/s.exec(line) ?? [];
+    if (mode !== undefined && id !== undefined && path !== undefined) entries.set(path, { mode, id });
+  }
+  return entries;
+}

@@ -1,0 +1,101 @@
+import { readFile, rm } from "node:fs/promises";
+import type { Logger } from "../../core/observability/logger.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { replaceFile } from "../../core/util/replace-file.ts";
+import { removeTreeInside } from "../../files/workspace/workspace.ts";
+import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import type { Checkpoints } from "../git/checkpoints.ts";
+import { GitError } from "../git/git.ts";
+import { upToDateQuery } from "../history/session-query.ts";
+import type { SessionRuntime } from "../session-runtime.ts";
+import { workspaceOf } from "../workspace-of.ts";
+import { isRewoundAfter } from "./rewind-queries.ts";
+
+/** The step of a rewind that follows the versions of files. */
+export interface RepositoryStep {
+  /** `seq` of the last event before those of the rewind. */
+  readonly afterSeq: number;
+  /** Checkpoint to restore. */
+  readonly checkpoint?: string;
+  /** Whether `.git` is deleted. */
+  readonly removes?: boolean;
+}
+
+export interface RepositoryRewinderOptions {
+  readonly storage: Storage;
+  readonly checkpoints: Pick<Checkpoints, "restore" | "take">;
+  readonly logger: Logger;
+}
+
+/**
+ * Rewinds the repository of a workspace. The step is stored before the events of the rewind are committed, and removed when it is complete,
+ * so that the next process repeats it after a crash.
+ */
+export class RepositoryRewinder {
+  readonly #options: RepositoryRewinderOptions;
+
+  constructor(options: RepositoryRewinderOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Runs the rest of a rewind, and then the step.
+   *
+   * @param rewind commits the events, and restores the versions of files
+   * @returns the message of `checkpoint.failed` if the repository was not restored; otherwise null
+   */
+  async after(tenantId: string, session: SessionRuntime, step: RepositoryStep, rewind: () => Promise<void>): Promise<string | null> {
+    await replaceFile(this.#fileOf(session), JSON.stringify(step));
+    try {
+      await rewind();
+    } catch (error) {
+      await this.resume(tenantId, session);
+      throw error;
+    }
+    return this.#run(tenantId, session, step);
+  }
+
+  /** Completes the step that was begun for a session, or discards it if the events of its rewind were not committed. */
+  async resume(tenantId: string, session: SessionRuntime): Promise<void> {
+    const text = await readFile(this.#fileOf(session), "utf8").catch(nullIfMissing);
+    if (text === null) return;
+    const step = JSON.parse(text) as RepositoryStep;
+    const query = await upToDateQuery(this.#options.storage, session.record.id);
+    if (await isRewoundAfter(query, step.afterSeq)) await this.#run(tenantId, session, step);
+    else await rm(this.#fileOf(session), { force: true });
+  }
+
+  async #run(tenantId: string, session: SessionRuntime, { checkpoint, removes }: RepositoryStep): Promise<string | null> {
+    const { storage, checkpoints } = this.#options;
+    const { record } = session;
+    const logger = this.#options.logger.child({ tenantId, sessionId: record.id });
+    const attempt = async (summary: string, work: () => Promise<unknown>) => {
+      try {
+        await work();
+        return null;
+      } catch (error) {
+        logger.warn({ error }, "rewinding a repository failed");
+        const message = safeMessage(error instanceof GitError ? `${summary} ${error.message}` : summary);
+        session.append([{ type: "checkpoint.failed", message }]);
+        return message;
+      }
+    };
+    const failure = await attempt("The conversation and the file versions were rewound, but the repository was not.", async () => {
+      if (checkpoint !== undefined) await checkpoints.restore(tenantId, record, checkpoint);
+      if (removes) await removeTreeInside(workspaceOf(storage.layout, record), ".git");
+    });
+    // Otherwise the next turn reports what git has written as its own changes.
+    if (checkpoint !== undefined) {
+      await session.filesPlaced("").catch((error: unknown) => logger.warn({ error }, "storing the versions of rewound files failed"));
+    }
+    await attempt("The state after the rewind was not stored.", () => checkpoints.take(tenantId, session));
+    await session.log.whenCommitted(session.log.lastSeq);
+    await rm(this.#fileOf(session), { force: true });
+    return failure;
+  }
+
+  #fileOf({ record }: SessionRuntime): string {
+    return this.#options.storage.layout.rewindStep(record.id);
+  }
+}

@@ -1,0 +1,97 @@
+import { existsSync } from "node:fs";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { AffectedFiles, RewindPreview } from "../../../generated/gateway/types.ts";
+import { isVersioned } from "../../files/workspace/file-mode.ts";
+import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { Git } from "../git/git.ts";
+import { CheckpointScope } from "./checkpoint-scope.ts";
+import type { RepositoryPlan } from "./repository-plan.ts";
+import type { RewindPlan } from "./rewind-plan.ts";
+
+/** Everything that a rewind does to a workspace. */
+export interface WorkspacePlan {
+  readonly workspace: string;
+  readonly files: RewindPlan;
+  /** Number of changed files that have no version, and whose paths are unknown. */
+  readonly unversioned: number;
+  readonly repository: RepositoryPlan | null;
+}
+
+/** Files that do not return to their earlier state. */
+export interface LeftFiles {
+  readonly paths: readonly string[];
+  /** Number of further files. */
+  readonly unnamed: number;
+}
+
+/** Returns the files that neither their versions nor the checkpoint restore. */
+export async function leftFiles(plan: WorkspacePlan, known?: CheckpointScope | null): Promise<LeftFiles> {
+  const scope = known === undefined ? await scopeOf(plan) : known;
+  if (scope === null) return { paths: [...plan.files.left], unnamed: plan.unversioned };
+  const paths = scope.movedSubmodules();
+  for (const path of plan.files.left) if (!(await scope.covers(path))) paths.push(path);
+  return { paths, unnamed: 0 };
+}
+
+/** Returns the files that a rewind deletes, restores and leaves. */
+export async function affectedFiles(plan: WorkspacePlan): Promise<Pick<RewindPreview, "deleted" | "restored" | "left">> {
+  const scope = await scopeOf(plan);
+  const deleted = new Set(await scope?.deleted());
+  const restored = new Set(await scope?.written());
+  const exists = async (path: string) => isVersioned(await statWorkspaceEntry(plan.workspace, path));
+  for (const { path, hash, obstacles = [] } of plan.files.targets) {
+    if (await scope?.covers(path)) continue;
+    if (hash !== null) restored.add(path);
+    for (const removed of hash === null ? [path] : obstacles) if (await exists(removed)) deleted.add(removed);
+  }
+  if (plan.repository?.target === "remove") deleted.add(".git");
+  const { paths, unnamed } = await leftFiles(plan, scope);
+  return { deleted: affected([...deleted]), restored: affected([...restored]), left: affected(paths, unnamed) };
+}
+
+/**
+ * Returns the commits that a rewind drops, and the branch that it checks out.
+ *
+ * @param delivered commits that users have delivered or pushed
+ * @param pushed the mirror and the session's branch, which the agent may have pushed; null if the session has no mirror
+ */
+export async function affectedCommits(
+  plan: RepositoryPlan | null,
+  delivered: readonly string[],
+  pushed: { readonly mirror: string; readonly branch: string | undefined } | null,
+): Promise<Pick<RewindPreview, "commits" | "deliveredCommits" | "branch">> {
+  if (plan === null || plan.target === "keep") return { commits: [], deliveredCommits: [] };
+  const { store, present, target } = plan;
+  const { head = null, branch = null } = target === "remove" ? {} : target;
+  const checkedOut = branch === null || branch === present?.branch ? {} : { branch };
+  if (!present?.head || present.head === head) return { commits: [], deliveredCommits: [], ...checkedOut };
+  const revisions = (tips: readonly string[]) => ({ input: `${[...tips, ...(head === null ? [] : [`^${head}`])].join("\n")}\n` });
+  const log = ["log", "-z", "--topo-order", "--format=%H%s", `--max-count=${LIMITS.rewindPreviewCommits}`, "--stdin"];
+  const lines = (await store.git.text(log, revisions([present.head]))).split("\0").filter((line) => line !== "");
+  const commits = lines.map((line) => ({ commit: line.slice(0, 40), subject: line.slice(40) }));
+  const tips = [...delivered, ...(pushed === null ? [] : await tipOf(pushed.mirror, pushed.branch ?? present.branch))];
+  const reached = tips.length === 0 ? "" : await store.git.text(["rev-list", "--ignore-missing", "--stdin"], revisions(tips));
+  return { commits, deliveredCommits: commits.map(({ commit }) => commit).filter((commit) => reached.includes(commit)), ...checkedOut };
+}
+
+/** Whether a rewind changes HEAD, the branch or the index. */
+export function changesRepository(plan: RepositoryPlan | null): boolean {
+  if (plan === null || plan.target === "keep") return false;
+  const { target, present } = plan;
+  return target === "remove" || target.head !== present?.head || target.branch !== present.branch || target.index !== present.index;
+}
+
+async function tipOf(mirror: string, branch: string | null): Promise<string[]> {
+  if (branch === null || !existsSync(mirror)) return [];
+  const { exitCode, output } = await Git.outside(mirror).run(["show-ref", "--verify", "--hash", `refs/heads/${branch}`]);
+  return exitCode === 0 ? [output.toString().trim()] : [];
+}
+
+async function scopeOf({ workspace, repository }: WorkspacePlan): Promise<CheckpointScope | null> {
+  if (repository === null || typeof repository.target === "string") return null;
+  return CheckpointScope.read(repository.store.git, workspace, repository.target, repository.present);
+}
+
+function affected(paths: readonly string[], unnamed = 0): AffectedFiles {
+  return { count: paths.length + unnamed, paths: paths.toSorted().slice(0, LIMITS.rewindPreviewPaths) };
+}

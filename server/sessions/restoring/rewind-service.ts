@@ -1,0 +1,162 @@
+import type { RewindSessionReceived } from "../../../generated/gateway/handlers.ts";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { RewindPreview, SessionRewound } from "../../../generated/gateway/types.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { KeepAnswer } from "../../core/storage/kept-answer.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { CopyRemover } from "../agent/copy-remover.ts";
+import type { Checkpoints } from "../git/checkpoints.ts";
+import { GitError } from "../git/git.ts";
+import { baseOf } from "../git/session-base.ts";
+import type { Query } from "../history/history.ts";
+import { upToDateQuery } from "../history/session-query.ts";
+import type { SessionCall } from "../session-call.ts";
+import type { SessionRuntime } from "../session-runtime.ts";
+import { workspaceOf } from "../workspace-of.ts";
+import { persisted } from "./persisted.ts";
+import { planRepository } from "./repository-plan.ts";
+import { RepositoryRewinder } from "./repository-rewinder.ts";
+import { affectedCommits, affectedFiles, changesRepository, leftFiles, type WorkspacePlan } from "./rewind-effects.ts";
+import { planRewind } from "./rewind-plan.ts";
+import { countUnversionedChanges, deliveredCommits, startOfTurn, type TurnStart, wasLastTurnInterrupted } from "./rewind-queries.ts";
+
+export interface RewindServiceOptions {
+  readonly storage: Storage;
+  readonly checkpoints: Pick<Checkpoints, "storeOf" | "take" | "restore">;
+  readonly copies: Pick<CopyRemover, "after">;
+  readonly logger: Logger;
+}
+
+/** Rewinds turns: the conversation, the versions of files, and then the repository. */
+export class RewindService {
+  readonly repositories: RepositoryRewinder;
+  readonly #options: RewindServiceOptions;
+
+  constructor(options: RewindServiceOptions) {
+    this.#options = options;
+    this.repositories = new RepositoryRewinder(options);
+  }
+
+  /** @throws GatewayError SESSION_ARCHIVED, TURN_IN_PROGRESS, NOT_FOUND, CONFLICT */
+  async preview(turnId: string, call: SessionCall): Promise<RewindPreview> {
+    const { session, membership } = call;
+    const { record } = session;
+    await session.scope.admit(call);
+    session.assertBetweenTurns();
+    const { query, start } = await this.#startOf(turnId, session);
+    const base = baseOf(this.#options.storage.layout, membership.tenantId, record);
+    const pushed = base && { mirror: base.mirror, branch: record.source?.branch };
+    try {
+      const plan = await this.#plan(call, query, start);
+      return { ...(await affectedFiles(plan)), ...(await affectedCommits(plan.repository, await deliveredCommits(query), pushed)) };
+    } catch (error) {
+      throw conflictIfGit(error);
+    }
+  }
+
+  /**
+   * @param keep returns the answer to store with the change, by the ID of the turn; null if the request has no key
+   * @throws GatewayError SESSION_ARCHIVED, TURN_IN_PROGRESS, NOT_FOUND, CONFLICT
+   */
+  async rewind({ turnId, confirm }: RewindSessionReceived, call: SessionCall, keep: KeepAnswer<string>): Promise<void> {
+    const { session } = call;
+    await session.scope.admit(call);
+    // Check it first, so that the agent is not shut down in vain.
+    if (!session.isBusy) await this.#startOf(turnId, session);
+    await persisted(session, (onRecorded) =>
+      session.betweenTurns(true, async () => {
+        const { query, start } = await this.#startOf(turnId, session);
+        const whole = await this.#plan(call, query, start);
+        const plan = session.record.inPlaceFolder === null ? whole : await permittedInPlace(whole, confirm);
+        await this.#apply(call, start, plan, () => {
+          session.log.keepAnswer(keep(turnId));
+          return onRecorded();
+        });
+      }),
+    ).catch((error: unknown) => {
+      throw conflictIfGit(error);
+    });
+  }
+
+  async #plan({ session, membership: { tenantId } }: SessionCall, query: Query, start: TurnStart): Promise<WorkspacePlan> {
+    const { storage, checkpoints } = this.#options;
+    const { layout } = storage;
+    const repository = await planRepository({ layout, checkpoints, tenantId, session }, query, start);
+    const files = await planRewind(layout, session.record, query, start);
+    if (await wasLastTurnInterrupted(query, start.seq - 1)) {
+      const restored = new Set(files.targets.map(({ path }) => path));
+      for (const path of await session.unrecordedFiles()) if (!restored.has(path)) files.left.add(path);
+    }
+    return { workspace: workspaceOf(layout, session.record), files, repository, unversioned: await countUnversionedChanges(query) };
+  }
+
+  /** @param onAppended waits until the events are committed */
+  async #apply(call: SessionCall, start: TurnStart, plan: WorkspacePlan, onAppended: () => Promise<void>): Promise<void> {
+    const { session } = call;
+    const { tenantId, userId } = call.membership;
+    const { paths, unnamed } = await leftFiles(plan);
+    const target = plan.repository?.target;
+    const checkpoint = typeof target === "object" ? { checkpoint: target.id } : {};
+    const rewound = { type: "session_rewound", fromTurnId: start.turnId, afterSeq: start.seq - 1, userId, ...checkpoint } as const;
+    const afterSeq = session.log.lastSeq;
+    const restoreFiles = () =>
+      session.restoreFiles(
+        plan.files.targets,
+        { afterSeq, forgetsAgent: true },
+        (files, left) => {
+          session.append([
+            { ...rewound, ...leftFields([...paths, ...left], unnamed) },
+            ...files.map((file) => ({ type: "file_restored" as const, ...file, userId })),
+          ]);
+          return onAppended();
+        },
+        this.#options.logger.child({ tenantId, sessionId: session.record.id }),
+      );
+    const rewind = () => this.#options.copies.after(call, "rewound", restoreFiles);
+    if (target === undefined) return rewind();
+    const failure = await this.repositories.after(tenantId, session, { afterSeq, ...checkpoint, removes: target === "remove" }, rewind);
+    if (failure !== null) throw new GatewayError("CONFLICT", failure);
+  }
+
+  /** @throws GatewayError NOT_FOUND if the conversation has no such turn */
+  async #startOf(turnId: string, { record: { id: sessionId }, log }: SessionRuntime): Promise<{ query: Query; start: TurnStart }> {
+    const query = await upToDateQuery(this.#options.storage, sessionId);
+    const start = log.committedSeq === 0 ? null : await startOfTurn(query, turnId);
+    if (start === null) throw new GatewayError("NOT_FOUND", "The conversation has no such turn.", { sessionId });
+    return { query, start };
+  }
+}
+
+/**
+ * Returns what a rewind may do in a user's own folder. Without a confirmation, it only gives files their earlier versions.
+ *
+ * @throws GatewayError CONFLICT if that is not enough; GitError if the present state could not be stored
+ */
+async function permittedInPlace(plan: WorkspacePlan, isConfirmed: boolean): Promise<WorkspacePlan> {
+  const { repository } = plan;
+  if (repository?.failure && repository.target !== "keep") throw repository.failure;
+  if (isConfirmed) return plan;
+  const withoutGit = { ...plan, repository: repository && { ...repository, target: "keep" as const } };
+  const deletes = async (one: WorkspacePlan) => (await affectedFiles(one)).deleted.count > 0;
+  if (!changesRepository(repository) && !(await deletes(plan)) && !(await deletes(withoutGit))) return withoutGit;
+  throw new GatewayError(
+    "CONFLICT",
+    'The rewind would delete files of your project, or change its commits, branch or index. Check its preview, and send "confirm": true.',
+  );
+}
+
+function conflictIfGit(error: unknown): unknown {
+  return error instanceof GitError ? new GatewayError("CONFLICT", `The repository cannot be rewound. ${error.message}`) : error;
+}
+
+/**
+ * Returns the fields of `session_rewound` for the files that a rewind has left alone.
+ *
+ * @param unnamed number of further files
+ */
+function leftFields(paths: readonly string[], unnamed: number): Pick<SessionRewound, "filesLeft" | "pathsLeft"> {
+  const named = [...new Set(paths)].sort();
+  if (named.length + unnamed === 0) return {};
+  return { filesLeft: named.length + unnamed, ...(named.length === 0 ? {} : { pathsLeft: named.slice(0, LIMITS.rewindPaths) }) };
+}
