@@ -3,7 +3,7 @@ import { EarlierState } from "./earlier-state.ts";
 import type { PresentFile } from "./present-files.ts";
 
 const STARTED_AT = 1000;
-const OLD: PresentFile = { stamp: null, inode: 1, size: 1, createdAt: 1, modifiedAt: 1, changedAt: 1 };
+const OLD: PresentFile = { stamp: null, mode: "file", inode: 1, size: 1, createdAt: 1, modifiedAt: 1, changedAt: 1 };
 const NEW: PresentFile = { ...OLD, inode: 2, createdAt: STARTED_AT, changedAt: STARTED_AT };
 
 const state = new EarlierState(

@@ -9,7 +9,7 @@ export class RewindsOperations implements rest.SessionRewindsOperations<SessionC
     this.#rewinds = rewinds;
   }
 
-  preview({ turnId }: rest.SessionRewindsPreviewInput, call: SessionCall) {
-    return this.#rewinds.preview(turnId, call);
+  async preview({ turnId }: rest.SessionRewindsPreviewInput, call: SessionCall) {
+    return { status: 200 as const, body: await this.#rewinds.preview(turnId, call) };
   }
 }
