@@ -15,6 +15,8 @@ export interface EffectRunnerOptions {
   readonly driver: SessionDriver;
   readonly charges: TurnCharges;
   readonly hosts: TurnHosts;
+  /** Resolves when the agent may get a turn; null if it may at once. */
+  readonly beforeTurn: (turn: AcceptedTurn, stop: AbortSignal) => Promise<void> | null;
   readonly onTitle: (title: string) => void;
   readonly logger: Logger;
 }
@@ -26,9 +28,12 @@ export class EffectRunner {
   readonly #driver: SessionDriver;
   readonly #charges: TurnCharges;
   readonly #hosts: TurnHosts;
+  readonly #beforeTurn: EffectRunnerOptions["beforeTurn"];
   readonly #onTitle: (title: string) => void;
   readonly #logger: Logger;
   #effects: Promise<void> = Promise.resolve();
+  /** Ends the waiting for `beforeTurn`. */
+  #waiting: AbortController | undefined;
 
   constructor(options: EffectRunnerOptions) {
     this.#loop = options.loop;
@@ -36,6 +41,7 @@ export class EffectRunner {
     this.#driver = options.driver;
     this.#charges = options.charges;
     this.#hosts = options.hosts;
+    this.#beforeTurn = options.beforeTurn;
     this.#onTitle = options.onTitle;
     this.#logger = options.logger;
   }
@@ -57,8 +63,17 @@ export class EffectRunner {
     }
   }
 
-  /** Sends a turn to the agent, unless the turn was stopped while its start was being committed. */
   #prompt(turn: AcceptedTurn): void {
+    const { active } = this.#loop.state;
+    if (active?.turn.turnId !== turn.turnId) return;
+    this.#waiting = new AbortController();
+    const waiting = active.phase === "stopping" ? null : this.#beforeTurn(turn, this.#waiting.signal);
+    if (waiting === null) this.#send(turn);
+    else void waiting.then(() => this.#send(turn));
+  }
+
+  /** Sends a turn to the agent, unless the turn was stopped meanwhile. */
+  #send(turn: AcceptedTurn): void {
     const { active } = this.#loop.state;
     if (active?.turn.turnId !== turn.turnId) return;
     if (active.phase === "stopping") {
@@ -117,6 +132,7 @@ export class EffectRunner {
         this.#driver.answer(effect.requestId, effect.answer);
         break;
       case "cancel":
+        this.#waiting?.abort();
         this.#driver.cancel(effect.turnId, effect.timeoutMs);
         break;
       case "deactivate":

@@ -17,6 +17,7 @@ import type { Provisions } from "./agent/provisions.ts";
 import { readChoices } from "./agent/read-choices.ts";
 import { transcriptFiles } from "./agent/transcript-files.ts";
 import type { AttachmentStore } from "./attached-media.ts";
+import type { Checkpoints } from "./git/checkpoints.ts";
 import { EarlierConversation } from "./history/earlier-conversation.ts";
 import { upToDateQuery } from "./history/session-query.ts";
 import type { AgentHosts } from "./hosting/agent-hosts.ts";
@@ -31,6 +32,7 @@ export interface SessionBuilderOptions {
   uploads: Pick<Uploads, "use" | "read" | "withLocalFile">;
   catalogue: AgentCatalogue;
   provisions: Pick<Provisions, "collect">;
+  checkpoints: Pick<Checkpoints, "beforeTurn" | "afterTurn" | "stop">;
   hosts: Pick<AgentHosts, "own" | "take" | "has" | "discard" | "podium">;
   creditsFor: (record: SessionRecord, tenantId: string) => TurnCredits;
   now: () => number;
@@ -68,7 +70,7 @@ export class SessionBuilder {
     openTurns: SessionRuntimeOptions["openTurns"] & Pick<OpenTurns, "hasRunTurns">,
     isNew: boolean,
   ): SessionRuntime {
-    const { storage, catalogue, hosts, creditsFor, now, onTurn, onActivity, onQueued } = this.#options;
+    const { storage, catalogue, checkpoints, hosts, creditsFor, now, onTurn, onActivity, onQueued } = this.#options;
     const entry = catalogue.outliving(record.agentType);
     const logger = this.#options.logger.child({ tenantId, sessionId: record.id });
     const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns, inPlaceFolder: record.inPlaceFolder });
@@ -83,6 +85,11 @@ export class SessionBuilder {
       onTurn: (turnId) => {
         files.noteTurnStart();
         return onTurn(tenantId, record, turnId);
+      },
+      checkpoints: {
+        beforeTurn: (turn, stop) => checkpoints.beforeTurn(tenantId, runtime, turn, stop),
+        afterTurn: (stop) => checkpoints.afterTurn(tenantId, runtime, stop),
+        stop: () => checkpoints.stop(runtime),
       },
       onLimitExceeded: this.#options.onLimitExceeded,
       onActivity: (session) => onActivity(tenantId, session),

@@ -91,7 +91,7 @@ export function createSessionParts(
   provisions.add(async () => ({ networks: config.webhookNetworks }));
   const hosts = new AgentHosts(storage.layout.root, podium, cluster?.hosts, (message) => log.warn(message));
   const sandboxes = new GitSandboxes({ layout: storage.layout, policy: sandboxPolicy, log });
-  const checkpoints = new Checkpoints();
+  const checkpoints = new Checkpoints({ storage, sandboxes, log });
   const directory = new SessionDirectory({
     storage,
     gate,
@@ -99,6 +99,7 @@ export function createSessionParts(
     log: eventLog,
     catalogue,
     provisions,
+    checkpoints,
     hosts,
     isolationOf: (agentType) => sandboxPolicy.isolationOf(agentType),
     owners: cluster?.sessions,

@@ -17,7 +17,7 @@ import { TurnHosts } from "./agent/turn-hosts.ts";
 import { AgentControl } from "./agent-control.ts";
 import type { AttachmentStore } from "./attached-media.ts";
 import { CredentialScopeGuard } from "./credential-scope.ts";
-import { EffectRunner } from "./effect-runner.ts";
+import { EffectRunner, type EffectRunnerOptions } from "./effect-runner.ts";
 import type { FormerAgent } from "./hosting/agent-hosts.ts";
 import { type ContinuedTurn, continuedState, passOn } from "./hosting/continue-session.ts";
 import { RemoteDriver, type RemoteDriverOptions } from "./hosting/remote-driver.ts";
@@ -54,6 +54,8 @@ export interface SessionRuntimeOptions {
   driver: Pick<AgentDriverOptions, "agent" | "prepareWorkspace" | "pathOf" | "warn"> & {
     files: Pick<FileVersions, "captureAll" | "captureOne" | "captureBaseline" | "restore" | "unrecordedPaths">;
   };
+  /** See `Checkpoints`. */
+  checkpoints: Pick<EffectRunnerOptions, "beforeTurn"> & { afterTurn(stop: AbortSignal): Promise<void>; stop(): Promise<void> };
   /** Access to the agent hosts; null for agents that end with the gateway. */
   hosting: Pick<RemoteDriverOptions, "hosts" | "entry" | "conversation"> | null;
   credits: TurnCredits;
@@ -141,8 +143,16 @@ export class SessionRuntime {
       change: () => this.#change,
       begin: (turn) => this.#loop.dispatch({ kind: "accepted", turn }),
     });
+    const { files } = options.driver;
     const driver = {
       ...options.driver,
+      files: {
+        captureOne: (path) => files.captureOne(path),
+        async captureAll(stop, report) {
+          const checkpoint = options.checkpoints.afterTurn(stop);
+          await files.captureAll(stop, report).finally(() => checkpoint);
+        },
+      } satisfies AgentDriverOptions["files"],
       log: options.log,
       report: (input: Input) => this.#loop.dispatch(input),
       state: () => this.#loop.state,
@@ -159,6 +169,7 @@ export class SessionRuntime {
       driver: this.#driver,
       charges: this.#charges,
       hosts: this.#hosts,
+      beforeTurn: options.checkpoints.beforeTurn,
       onTitle: options.onTitle,
       logger: options.logger,
     });
@@ -353,6 +364,7 @@ export class SessionRuntime {
     if (flushing !== undefined) await flushing;
     this.#loop.dispatch({ kind: "close", reason });
     while (!isDown(this.#loop.state)) await this.#loop.nextStatusChange();
+    if (reason !== "rewound") await this.#options.checkpoints.stop();
   }
 
   /** Starts no further turn. Queued turns wait for the next gateway. */

@@ -176,6 +176,7 @@ export function sessionsModule(
     jobs: [copies.job],
     sweep: (tenantIds) => homes.sweep(tenantIds),
     stop: () => signIns.close(),
+    close: () => parts.git.sandboxes.releaseAll(),
     encryptedColumns: [MCP_SECRETS],
     auditNames: [{ prefix: "sessions/", table: "sessions", id: "id", name: "name" }],
   } satisfies Module & Sessions;

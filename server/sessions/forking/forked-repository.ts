@@ -51,7 +51,7 @@ export async function forkRepository(options: RepositoryFork, versioned: readonl
   const branch = checkpoint.branch === original.source?.branch ? fork.source?.branch : undefined;
   if (absent.length === 0 && branch === undefined) return wanted;
   // The gateway has just created the repository, so its configuration names no programs.
-  await git.sandboxes.use(fork, {}, async ({ sandbox, workspace }) => {
+  await git.sandboxes.use(tenantId, fork, {}, async ({ sandbox, workspace }) => {
     const inside = new Git(sandbox, workspace);
     if (branch !== undefined) await inside.bytes(["branch", "--move", "--", branch]);
     if (absent.length === 0) return;

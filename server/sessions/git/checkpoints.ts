@@ -1,39 +1,78 @@
-import type { SkippedPath } from "../../../generated/gateway/types.ts";
+import { lstatSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { CheckpointCreated, SessionRewound } from "../../../generated/gateway/types.ts";
+import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { SerialQueue } from "../../core/util/serial-queue.ts";
+import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { upToDateQuery } from "../history/session-query.ts";
+import { sessionNotFound } from "../session-not-found.ts";
 import type { SessionRecord } from "../session-record.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
-import type { Git } from "./git.ts";
+import { workspaceOf } from "../workspace-of.ts";
+import type { Checkpoint } from "./checkpoint.ts";
+import { CheckpointStore } from "./checkpoint-store.ts";
+import { GitError } from "./git.ts";
+import type { GitSandboxes } from "./git-sandboxes.ts";
+import { restoreCheckpoint } from "./restore-checkpoint.ts";
+import { existingMirror } from "./session-base.ts";
+import { takeCheckpoint } from "./take-checkpoint.ts";
 
-/* SEAM: the signatures are final; the lead lands the bodies. */
+export type { Checkpoint, CheckpointStore };
 
-/** State of a workspace's repository. In the store it is a commit of the working tree, whose parents are HEAD and a commit of the index. */
-export interface Checkpoint {
-  readonly id: string;
-  /** Tree of the working files. */
-  readonly tree: string;
-  /** Tree of the index. */
-  readonly index: string;
-  /** Null if the branch has no commit yet. */
-  readonly head: string | null;
-  /** Null if HEAD is detached. */
-  readonly branch: string | null;
-  readonly skipped: readonly SkippedPath[];
+export interface CheckpointsOptions {
+  readonly storage: Storage;
+  readonly sandboxes: GitSandboxes;
+  readonly log: Logger;
 }
 
-/** A bare repository with the checkpoints of a session, as `refs/checkpoints/ID`. It borrows from the mirror, if there is one. */
-export interface CheckpointStore {
-  readonly path: string;
-  /** Git on the store, outside of any sandbox. */
-  readonly git: Git;
-  /** Returns null if the store has no such checkpoint. */
-  read(id: string): Promise<Checkpoint | null>;
-  /** Adds a pack after checking it strictly, and keeps these checkpoints durably. @throws GitError */
-  receive(pack: AsyncIterable<Uint8Array>, checkpoints: readonly string[], signal?: AbortSignal): Promise<void>;
+type Listener = (tenantId: string, session: SessionRuntime, checkpoint: Checkpoint) => void;
+
+interface Occasion extends Pick<CheckpointCreated, "moment" | "turnId"> {
+  readonly signal?: AbortSignal | undefined;
+  readonly onRead?: () => void;
 }
 
+/** What is known about a session while it is loaded. */
+interface Known {
+  newest: Checkpoint | null;
+  /** Modification time of the index when it was refreshed. */
+  refreshedAt: number;
+  /** Stops the checkpoints that have begun. */
+  stop: AbortController;
+}
+
+/** Time for which a turn waits for the store after the files have been read, in ms. The first checkpoint may copy a long history. */
+const STORE_GRACE_MS = 3_000;
+/** Git compares the times of files in seconds. */
+const SECOND_MS = 1_000;
+
+/** Takes and restores the checkpoints of workspaces that are git repositories, one at a time for each session. */
 export class Checkpoints {
+  readonly #options: CheckpointsOptions;
+  readonly #work = new SerialQueue();
+  readonly #opening = new SerialQueue();
+  readonly #known = new WeakMap<SessionRuntime, Known>();
+  readonly #listeners: Listener[] = [];
+
+  constructor(options: CheckpointsOptions) {
+    this.#options = options;
+  }
+
+  /** Calls a function after each `checkpoint.created`. */
+  onTaken(listener: Listener): void {
+    this.#listeners.push(listener);
+  }
+
   /** Returns the store of a session, which it creates if necessary. */
-  async storeOf(_tenantId: string, _record: SessionRecord): Promise<CheckpointStore> {
-    throw new Error("SEAM");
+  storeOf(tenantId: string, record: SessionRecord): Promise<CheckpointStore> {
+    const { layout } = this.#options.storage;
+    const open = async () => CheckpointStore.open(resolve(layout.checkpoints(record.id)), await existingMirror(layout, tenantId, record));
+    return this.#opening.run(record.id, open);
   }
 
   /**
@@ -42,18 +81,184 @@ export class Checkpoints {
    * @returns null if the workspace is no repository
    * @throws GitError
    */
-  async take(_tenantId: string, _session: SessionRuntime, _signal?: AbortSignal): Promise<Checkpoint | null> {
-    throw new Error("SEAM");
+  async take(tenantId: string, session: SessionRuntime, signal?: AbortSignal): Promise<Checkpoint | null> {
+    return this.#hasRepository(session) ? this.#take(tenantId, session, { moment: "other", signal }) : null;
   }
 
   /**
-   * Gives the workspace the files, index, HEAD and branch of a checkpoint of its store. Deletes the files that git does not ignore and the
-   * checkpoint lacks, and ends a merge or rebase. Creates the repository if it is missing or damaged. Appends no event. Nothing else may
-   * write the workspace meanwhile.
+   * Takes the checkpoint before a turn. Resolves when the turn may begin, and never rejects. Returns null if it may begin at once.
    *
+   * @param stop ends the waiting
+   */
+  beforeTurn(tenantId: string, session: SessionRuntime, { turnId, startedBy }: AcceptedTurn, stop: AbortSignal): Promise<void> | null {
+    if (!this.#hasRepository(session)) return null;
+    if (startedBy === "agent") {
+      // The agent is already at work.
+      const { newest } = this.#knownOf(session);
+      if (newest !== null) this.#announce(tenantId, session, newest, { moment: "before_turn", turnId });
+      return null;
+    }
+    const read = Promise.withResolvers<void>();
+    const taken = this.#takeForTurn(tenantId, session, { moment: "before_turn", turnId, onRead: read.resolve });
+    const ready = Promise.race([taken, read.promise.then(() => waitAtMost(taken, STORE_GRACE_MS))]);
+    return untilAborted(ready, stop).catch(() => undefined);
+  }
+
+  /** Takes the checkpoint at the end of the running turn. Never rejects. */
+  async afterTurn(tenantId: string, session: SessionRuntime, stop: AbortSignal): Promise<void> {
+    const turnId = session.state.active?.turn.turnId;
+    if (turnId === undefined || !this.#hasRepository(session)) return;
+    await untilAborted(this.#takeForTurn(tenantId, session, { moment: "after_turn", turnId, signal: stop }), stop).catch(() => undefined);
+  }
+
+  /**
+   * Gives the workspace the files, index, HEAD and branch of a checkpoint of its store. Deletes the files that the checkpoint neither has,
+   * ignores nor skips, and ends a merge or rebase. Appends no event. Nothing else may write the workspace meanwhile.
+   *
+   * @returns true if the repository was missing or damaged, and has been created without remotes and other branches
    * @throws GitError
    */
-  async restore(_tenantId: string, _record: SessionRecord, _id: string, _signal?: AbortSignal): Promise<void> {
-    throw new Error("SEAM");
+  restore(tenantId: string, record: SessionRecord, id: string, stop?: AbortSignal): Promise<boolean> {
+    return this.#work.run(record.id, () =>
+      limited("Restoring the checkpoint", [stop], async (signal) => {
+        const store = await this.storeOf(tenantId, record);
+        const checkpoint = await store.read(id);
+        if (checkpoint === null) throw new GitError("The checkpoint is not stored.");
+        const isInPlace = record.inPlaceFolder !== null;
+        return this.#options.sandboxes.use(tenantId, record, {}, (place) =>
+          restoreCheckpoint({ place, store, checkpoint, isInPlace, signal }),
+        );
+      }),
+    );
+  }
+
+  /** Stops the checkpoints of a session that have begun. Resolves when nothing writes to its folder any more. */
+  async stop(session: SessionRuntime): Promise<void> {
+    const known = this.#known.get(session);
+    if (known === undefined) return;
+    known.stop.abort();
+    known.stop = new AbortController();
+    await this.#work.run(session.record.id, () => this.#options.sandboxes.release(session.record.id));
+  }
+
+  /** Synchronous, so that the turns of other sessions do not wait. */
+  #hasRepository({ record }: SessionRuntime): boolean {
+    try {
+      return lstatSync(join(workspaceOf(this.#options.storage.layout, record), ".git"), { throwIfNoEntry: false })?.isDirectory() === true;
+    } catch {
+      return false;
+    }
+  }
+
+  #knownOf(session: SessionRuntime): Known {
+    const known = this.#known.get(session) ?? { newest: null, refreshedAt: 0, stop: new AbortController() };
+    this.#known.set(session, known);
+    return known;
+  }
+
+  async #takeForTurn(tenantId: string, session: SessionRuntime, occasion: Occasion & { turnId: string }): Promise<void> {
+    const { signal: closed } = this.#knownOf(session).stop;
+    await this.#take(tenantId, session, occasion).catch((error: unknown) => {
+      if (closed.aborted || session.deletion !== null) return;
+      const isExplained = error instanceof GitError;
+      if (!isExplained) this.#options.log.warn({ tenantId, sessionId: session.record.id, error }, "taking a checkpoint failed");
+      const message = isExplained ? error.message : "The checkpoint could not be taken. The gateway's log has the reason.";
+      session.append([{ type: "checkpoint.failed", turnId: occasion.turnId, message }]);
+    });
+  }
+
+  async #take(tenantId: string, session: SessionRuntime, occasion: Occasion): Promise<Checkpoint> {
+    const { record } = session;
+    const known = this.#knownOf(session);
+    const { signal: closed } = known.stop;
+    const take = async (signal: AbortSignal) => {
+      if (session.deletion !== null) throw sessionNotFound(record.id);
+      const store = await this.storeOf(tenantId, record);
+      const logged = occasion.moment === "other" || known.newest === null ? await this.#newestLogged(session) : undefined;
+      const previous = known.newest ?? (logged === undefined ? null : await store.read(logged));
+      const refreshesIndex = occasion.moment !== "after_turn" && (await this.#mayRefresh(session, occasion));
+      const { onRead = () => undefined } = occasion;
+      const checkpoint = await this.#options.sandboxes.reuse(tenantId, record, (place) =>
+        takeCheckpoint({ place, store, previous, refreshesIndex, onRead, signal }),
+      );
+      if (refreshesIndex) known.refreshedAt = await this.#indexTime(record);
+      known.newest = checkpoint;
+      if (occasion.moment !== "other" || checkpoint.id !== logged) this.#announce(tenantId, session, checkpoint, occasion);
+      if (occasion.moment === "after_turn") this.#compact(record, store, closed);
+      return checkpoint;
+    };
+    // The session stays with this gateway meanwhile.
+    session.runningRequests++;
+    try {
+      return await this.#work.run(record.id, () => limited("Taking the checkpoint", [occasion.signal, closed], take));
+    } finally {
+      session.runningRequests--;
+    }
+  }
+
+  /** Whether refreshing the index can help, and its lock cannot get in the way of a user or an agent. */
+  async #mayRefresh(session: SessionRuntime, { moment }: Occasion): Promise<boolean> {
+    if (session.record.inPlaceFolder !== null || (moment === "other" && session.isBusy)) return false;
+    const time = await this.#indexTime(session.record);
+    return time !== this.#knownOf(session).refreshedAt && Math.floor(time / SECOND_MS) < Math.floor(Date.now() / SECOND_MS);
+  }
+
+  async #indexTime({ id }: SessionRecord): Promise<number> {
+    return (await statWorkspaceEntry(this.#options.storage.layout.workspace(id), ".git/index"))?.mtimeMs ?? 0;
+  }
+
+  /** Returns the ID of the newest checkpoint in the log; undefined if there is none since the last rewind. */
+  async #newestLogged({ record, log }: SessionRuntime): Promise<string | undefined> {
+    if (log.lastSeq === 0) return undefined;
+    await log.whenCommitted(log.lastSeq);
+    const query = await upToDateQuery(this.#options.storage, record.id);
+    const sql = "SELECT json FROM events WHERE type IN (?, ?) ORDER BY seq DESC LIMIT 1";
+    const [row] = await query<{ json: string }>(sql, ["checkpoint.created", "session_rewound"]);
+    const event = row === undefined ? undefined : (JSON.parse(row.json) as CheckpointCreated | SessionRewound);
+    return event?.type === "checkpoint.created" ? event.checkpoint : undefined;
+  }
+
+  #announce(tenantId: string, session: SessionRuntime, checkpoint: Checkpoint, { moment, turnId }: Occasion): void {
+    const { id, tree, head, branch, skipped } = checkpoint;
+    session.append([
+      {
+        type: "checkpoint.created",
+        ...(turnId !== undefined && { turnId }),
+        moment,
+        checkpoint: id,
+        tree,
+        head,
+        ...(branch !== null && { branch }),
+        ...(skipped.length > 0 && { skipped: skipped.slice(0, LIMITS.rewindPaths) }),
+      },
+    ]);
+    for (const listener of this.#listeners) listener(tenantId, session, checkpoint);
+  }
+
+  #compact({ id: sessionId }: SessionRecord, store: CheckpointStore, closed: AbortSignal): void {
+    this.#work
+      .run(sessionId, () => limited("Combining the checkpoints", [closed], (signal) => store.compact(signal)))
+      .catch((error: unknown) => {
+        if (!closed.aborted) this.#options.log.warn({ sessionId, error }, "combining the packs of checkpoints failed");
+      });
+  }
+}
+
+/** Runs work within `checkpointTimeout`. @throws GitError if it is stopped, too slow, or meets a link out of the workspace */
+async function limited<Result>(
+  name: string,
+  stops: readonly (AbortSignal | undefined)[],
+  work: (signal: AbortSignal) => Promise<Result>,
+): Promise<Result> {
+  const limit = AbortSignal.timeout(LIMITS.checkpointTimeout);
+  const signal = AbortSignal.any([limit, ...stops.filter((stop) => stop !== undefined)]);
+  try {
+    signal.throwIfAborted();
+    return await work(signal);
+  } catch (error) {
+    if (limit.aborted) throw new GitError(`${name} took longer than ${LIMITS.checkpointTimeout / 60_000} minutes.`);
+    if (signal.aborted) throw new GitError(`${name} was stopped.`);
+    if (error instanceof GatewayError && error.code === "PATH_OUTSIDE_WORKSPACE") throw new GitError("A link leads out of .git.");
+    throw error;
   }
 }

@@ -1,18 +1,26 @@
 import { randomUUID } from "node:crypto";
-import { mkdir } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { mkdir, stat } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import type { Isolation } from "../../agents/process/isolation.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
 import { type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
+import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
-import { namesIn } from "../../core/util/missing-files.ts";
+import { namesIn, nullIfAbsent } from "../../core/util/missing-files.ts";
 import type { SessionRecord } from "../session-record.ts";
+import { workspaceOf } from "../workspace-of.ts";
+import { existingMirror } from "./session-base.ts";
 
 /** Names of scratch folders, beside the workspace. Earlier versions have left those of clones and pushes. */
 const SCRATCH = /^(git|clone|push)-[0-9a-f-]{36}$/;
+/** Time for which a sandbox of `reuse` stays open, in ms. Opening one takes as long as a checkpoint. */
+const KEEP_MS = 30_000;
+/** Maximum number of sandboxes that stay open. */
+const MAX_KEPT = 8;
 
 export interface GitSandboxesOptions {
   readonly layout: Layout;
@@ -20,59 +28,142 @@ export interface GitSandboxesOptions {
   readonly log: Logger;
 }
 
-/** A sandbox for git, and the folders that are writable in it. */
+/** A sandbox for git, and the folders in it. */
 export interface GitPlace {
   readonly sandbox: Sandbox;
   /** Absolute path of the workspace. It exists. */
   readonly workspace: string;
-  /** Absolute path of an empty folder on the same file system, which the session's agent does not see. Its content is untrusted. */
+  /** Absolute path of a writable folder in that of the session, which its agent does not see. Its content is untrusted. */
   readonly scratch: string;
+  /** Absolute path of the mirror, whose `objects` are readable. Null if there is none, or if the launcher cannot mount it. */
+  readonly mirror: string | null;
+  /** False if programs have the gateway's rights. */
+  readonly isIsolated: boolean;
+}
+
+type GitSession = Pick<SessionRecord, "id" | "agentType" | "source" | "repository" | "inPlaceFolder">;
+
+/** What a sandbox is made of. */
+interface Plan extends Pick<GitPlace, "workspace" | "mirror"> {
+  readonly isolation: Isolation | undefined;
+  /** A clone replaces the folder of the workspace. */
+  readonly inode: number | undefined;
+}
+
+interface KeptPlace {
+  readonly place: GitPlace;
+  /** Its `Plan` as JSON. */
+  readonly plan: string;
+  readonly timer: NodeJS.Timeout;
 }
 
 /**
  * Opens sandboxes in which git works on the workspace of a session. They have the rules of the session's agent, but neither its home nor
- * its credentials, and do not depend on whether it is running.
+ * its credentials, and do not depend on whether it is running. Use them only on the gateway that owns the session.
  */
 export class GitSandboxes {
   readonly #options: GitSandboxesOptions;
   /** Scratch folders that are in use. */
   readonly #used = new Set<string>();
+  /** By session, the oldest first. */
+  readonly #kept = new Map<string, KeptPlace>();
+  readonly #closing = new Map<GitPlace, Promise<void>>();
 
   constructor(options: GitSandboxesOptions) {
     this.#options = options;
   }
 
-  /**
-   * Calls a function with a sandbox. Afterwards ends its processes, and removes its scratch folder and those of killed gateways.
-   * Call it only on the gateway that owns the session.
-   */
+  /** Calls a function with a new sandbox. Afterwards ends its processes, and removes its scratch folder and those of killed gateways. */
   async use<Result>(
-    { id: sessionId, agentType }: Pick<SessionRecord, "id" | "agentType">,
+    tenantId: string,
+    session: GitSession,
     given: Pick<AgentProvisions, "gitProxy">,
     work: (place: GitPlace) => Promise<Result>,
   ): Promise<Result> {
-    const { layout, policy, log } = this.#options;
-    const [session, workspace] = [resolve(layout.session(sessionId)), resolve(layout.workspace(sessionId))];
-    const scratch = join(session, `git-${randomUUID()}`);
+    const place = await this.#open(session.id, await this.#plan(tenantId, session), given);
+    try {
+      return await work(place);
+    } finally {
+      await this.#close(place);
+    }
+  }
+
+  /** Like `use`, but the next call may get the same sandbox and scratch folder. Only for work that runs no program of the workspace. */
+  async reuse<Result>(tenantId: string, session: GitSession, work: (place: GitPlace) => Promise<Result>): Promise<Result> {
+    const plan = await this.#plan(tenantId, session);
+    const kept = this.#takeKept(session.id);
+    // Another gateway has removed the scratch folder if it owned the session meanwhile.
+    const fits = kept?.plan === JSON.stringify(plan) && (await stat(kept.place.scratch).catch(nullIfAbsent)) !== null;
+    if (kept !== undefined && !fits) await this.#close(kept.place);
+    const place = fits ? kept.place : await this.#open(session.id, plan, {});
+    const result = await work(place).catch(async (error: unknown) => {
+      await this.#close(place);
+      throw error;
+    });
+    for (const sessionId of [session.id, ...[...this.#kept.keys()].slice(0, 1 - MAX_KEPT)]) void this.release(sessionId);
+    const timer = setTimeout(() => void this.release(session.id), KEEP_MS).unref();
+    this.#kept.set(session.id, { place, plan: JSON.stringify(plan), timer });
+    return result;
+  }
+
+  /** Closes the sandbox that `reuse` has left open. Never rejects. */
+  async release(sessionId: string): Promise<void> {
+    const kept = this.#takeKept(sessionId);
+    if (kept !== undefined) await this.#close(kept.place);
+  }
+
+  /** Closes all sandboxes that `reuse` has left open. */
+  async releaseAll(): Promise<void> {
+    await Promise.all([...[...this.#kept.keys()].map((sessionId) => this.release(sessionId)), ...this.#closing.values()]);
+  }
+
+  #takeKept(sessionId: string): KeptPlace | undefined {
+    const kept = this.#kept.get(sessionId);
+    this.#kept.delete(sessionId);
+    clearTimeout(kept?.timer);
+    return kept;
+  }
+
+  async #plan(tenantId: string, session: GitSession): Promise<Plan> {
+    const { layout, policy } = this.#options;
+    const [own, workspace] = [resolve(layout.workspace(session.id)), resolve(workspaceOf(layout, session))];
+    await mkdir(own, { recursive: true });
+    const rules = policy.isolationOf(session.agentType);
+    const isolation = rules !== undefined && session.inPlaceFolder !== null ? { ...rules, inPlace: { supportFolder: own } } : rules;
+    const mirror = rules === undefined || mountsOtherFolders(rules.launcher) ? await existingMirror(layout, tenantId, session) : null;
+    return { workspace, mirror, isolation, inode: (await stat(workspace).catch(nullIfAbsent))?.ino };
+  }
+
+  async #open(sessionId: string, { workspace, mirror, isolation }: Plan, given: Pick<AgentProvisions, "gitProxy">): Promise<GitPlace> {
+    const { layout, log } = this.#options;
+    const scratch = resolve(layout.session(sessionId), `git-${randomUUID()}`);
+    const mounts = mirror === null ? [] : [{ source: join(mirror, "objects"), target: join(mirror, "objects"), isWritable: false }];
     const sandbox = createSandbox({
       entry: undefined,
       workspace,
-      provisions: { ...NO_PROVISIONS, ...given, isolation: policy.isolationOf(agentType), home: { path: scratch, mounts: [] } },
+      provisions: { ...NO_PROVISIONS, ...given, isolation, home: { path: scratch, mounts } },
       report: (event) => log.warn({ sessionId, event }, "the sandbox of git reported an event"),
       warn: (message, detail) => log.warn({ sessionId, ...detail }, message),
     });
     this.#used.add(scratch);
-    try {
-      for (const folder of [workspace, scratch]) await mkdir(folder, { recursive: true });
-      return await work({ sandbox, workspace, scratch });
-    } finally {
-      await sandbox.close();
+    await mkdir(scratch).catch((error: unknown) => {
       this.#used.delete(scratch);
-      await this.#removeUnused(session).catch((error: unknown) => log.warn({ sessionId, error }, "removing a folder of git failed"));
-    }
+      throw error;
+    });
+    return { sandbox, workspace, scratch, mirror, isIsolated: isolation !== undefined };
   }
 
-  async #removeUnused(session: string): Promise<void> {
+  async #close(place: GitPlace): Promise<void> {
+    const closing = this.#clear(place).catch((error: unknown) => this.#options.log.warn({ error }, "removing a folder of git failed"));
+    this.#closing.set(place, closing);
+    await closing;
+    this.#closing.delete(place);
+  }
+
+  async #clear({ sandbox, scratch }: GitPlace): Promise<void> {
+    await sandbox.close();
+    this.#used.delete(scratch);
+    const session = dirname(scratch);
     for (const name of await namesIn(session)) {
       if (SCRATCH.test(name) && !this.#used.has(join(session, name))) await removeTree(join(session, name));
     }

@@ -1,6 +1,8 @@
 import { createHash } from "node:crypto";
+import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
 import type { Layout } from "../../core/storage/layout.ts";
+import { nullIfAbsent } from "../../core/util/missing-files.ts";
 import type { SessionRecord } from "../session-record.ts";
 
 /** What a session began from. */
@@ -21,4 +23,14 @@ export function baseOf(
   if (repository === null) return null;
   const hash = createHash("sha256").update(`${repository.owner}/${repository.name}`.toLowerCase()).digest("hex");
   return { mirror: resolve(layout.mirror(tenantId, `github-${hash.slice(0, 32)}`)), ref: repository.ref };
+}
+
+/** Returns the absolute path of a session's mirror; null if it has none, or none yet. */
+export async function existingMirror(
+  layout: Layout,
+  tenantId: string,
+  record: Pick<SessionRecord, "source" | "repository">,
+): Promise<string | null> {
+  const mirror = baseOf(layout, tenantId, record)?.mirror;
+  return mirror !== undefined && (await stat(mirror).catch(nullIfAbsent)) !== null ? mirror : null;
 }

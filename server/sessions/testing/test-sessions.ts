@@ -42,6 +42,7 @@ export async function openTestSessions(): Promise<TestSessions> {
     log: stored.log,
     catalogue: agents.catalogue,
     provisions,
+    checkpoints: { beforeTurn: () => null, afterTurn: async () => undefined, stop: async () => undefined },
     hosts: new AgentHosts(stored.storage.layout.root),
     creditsFor: () => FREE,
     releaseCredits: async () => undefined,

@@ -11,11 +11,11 @@ import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import type { StartingSession } from "../../../sessions/agent/provisions.ts";
 import { GitError } from "../../../sessions/git/git.ts";
+import { readHead } from "../../../sessions/git/read-head.ts";
 import type { SessionKey } from "../../../sessions/owners/owner-calls.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
 import { sessionsUsingRepository } from "../../../sessions/session-store.ts";
-import { readHead } from "./checkout.ts";
 import { cloneUrl, gitEnvironment, gitHostOf, type Repository } from "./git-address.ts";
 import type { GithubIntegration } from "./github-integration.ts";
 import { pullRequestOf } from "./github-views.ts";
@@ -174,17 +174,13 @@ export class GithubRepositories implements SessionRepositories {
   }
 
   /** Pushes through the proxy. See `push`. */
-  async #push(
-    { tenantId, sessionId, agentType, repository, commit, signal }: PushSource,
-    branch: string,
-    onlyNew: boolean,
-  ): Promise<boolean> {
+  async #push({ tenantId, sessionId, repository, commit, signal }: PushSource, branch: string, onlyNew: boolean): Promise<boolean> {
     const { github, proxy, sandboxes } = this.#options;
     const host = gitHostOf(await github.access(tenantId));
     const { url: proxyUrl, listener } = await proxy.open(tenantId, sessionId, repository);
     const [url, environment] = [cloneUrl(host, repository), gitEnvironment(proxyUrl, host, repository)];
     try {
-      return await sandboxes.use({ id: sessionId, agentType }, { gitProxy: listener }, (place) =>
+      return await sandboxes.use(tenantId, await this.#options.recordOf(tenantId, sessionId), { gitProxy: listener }, (place) =>
         push(place, { url, environment, commit, branch, onlyNew, signal }),
       );
     } catch (error) {

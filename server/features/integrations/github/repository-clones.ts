@@ -139,7 +139,7 @@ export class RepositoryClones {
     const author = await this.#authorOf(tenantId, session.createdBy);
     const { url: proxyUrl, listener } = await proxy.open(tenantId, session.id, repository);
     try {
-      await sandboxes.use(session, { gitProxy: listener }, async ({ sandbox, workspace, scratch }) => {
+      await sandboxes.use(tenantId, session, { gitProxy: listener }, async ({ sandbox, workspace, scratch }) => {
         const folder = join(scratch, "clone");
         await clone({
           sandbox,

@@ -1,4 +1,4 @@
-import { readInside } from "../../../files/workspace/workspace-path.ts";
+import { readInside } from "../../files/workspace/workspace-path.ts";
 
 /** State of the repository in a workspace. */
 export interface HeadState {

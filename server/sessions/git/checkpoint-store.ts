@@ -1,0 +1,101 @@
+import { mkdir } from "node:fs/promises";
+import { join, relative } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { namesIn, readIfExists } from "../../core/util/missing-files.ts";
+import { replaceFile } from "../../core/util/replace-file.ts";
+import { type Checkpoint, decodeCheckpoint, OBJECT_ID } from "./checkpoint.ts";
+import { expectSuccess, Git } from "./git.ts";
+
+const CONFIG = `[core]
+	repositoryformatversion = 0
+	bare = true
+	fsync = objects,derived-metadata,reference
+[gc]
+	auto = 0
+`;
+/** Flaws of old commits and trees that are harmless, and that public repositories have. */
+const TOLERATED = [
+  "badDate",
+  "badDateOverflow",
+  "badEmail",
+  "badFilemode",
+  "badName",
+  "badTimezone",
+  "missingEmail",
+  "missingNameBeforeEmail",
+  "missingSpaceBeforeDate",
+  "missingSpaceBeforeEmail",
+  "zeroPaddedDate",
+  "zeroPaddedFilemode",
+];
+/** Number of packs at which they are combined. Each one slows down every command. */
+const MAX_PACKS = 64;
+
+/** A bare repository with the checkpoints of a session, as `refs/checkpoints/ID`. It borrows from the mirror, if there is one. */
+export class CheckpointStore {
+  readonly path: string;
+  /** Git on the store, outside of any sandbox. */
+  readonly git: Git;
+
+  private constructor(path: string) {
+    this.path = path;
+    this.git = Git.outside(path, { GIT_DIR: path });
+  }
+
+  /**
+   * Opens a store, and creates it if necessary. Do not call it twice at a time for one store.
+   *
+   * @param mirror null if there is none yet
+   */
+  static async open(path: string, mirror: string | null): Promise<CheckpointStore> {
+    if ((await readIfExists(join(path, "HEAD"))) === null) {
+      for (const folder of ["objects/info", "objects/pack", "refs"]) await mkdir(join(path, folder), { recursive: true });
+      await replaceFile(join(path, "config"), CONFIG);
+      await replaceFile(join(path, "HEAD"), "ref: refs/heads/none\n");
+    }
+    if (mirror !== null) {
+      const [file, line] = [join(path, "objects/info/alternates"), alternatesLine(path, mirror)];
+      if ((await readIfExists(file)) !== line) {
+        await mkdir(join(path, "objects/info"), { recursive: true });
+        await replaceFile(file, line);
+      }
+    }
+    return new CheckpointStore(path);
+  }
+
+  /** Returns null if the store has no such checkpoint. */
+  async read(id: string): Promise<Checkpoint | null> {
+    if (!OBJECT_ID.test(id)) return null;
+    const { exitCode, output } = await this.git.run(["cat-file", "commit", `refs/checkpoints/${id}`]);
+    return exitCode === 0 ? decodeCheckpoint(id, output.toString()) : null;
+  }
+
+  /** Adds a pack after checking it strictly, and keeps these checkpoints durably. @throws GitError */
+  async receive(pack: AsyncIterable<Uint8Array>, checkpoints: readonly string[], signal?: AbortSignal): Promise<void> {
+    const strict = `--strict=${TOLERATED.map((flaw) => `${flaw}=ignore`).join(",")}`;
+    const exit = await this.git.run(["index-pack", "--stdin", strict, `--max-input-size=${LIMITS.checkpointBytes}`], {
+      input: pack,
+      signal,
+    });
+    expectSuccess(exit, "The repository has objects that cannot be stored.");
+    await this.keep(checkpoints, signal);
+  }
+
+  /** Makes checkpoints durable whose objects the store has. @throws GitError */
+  async keep(checkpoints: readonly string[], signal?: AbortSignal): Promise<void> {
+    const input = [...new Set(checkpoints)].map((id) => `update refs/checkpoints/${id} ${id}\n`).join("");
+    await this.git.bytes(["update-ref", "--stdin"], { input, signal });
+  }
+
+  /** Combines the packs if there are many. No object is lost. */
+  async compact(signal: AbortSignal): Promise<void> {
+    if ((await namesIn(join(this.path, "objects/pack"))).filter((name) => name.endsWith(".pack")).length < MAX_PACKS) return;
+    await this.git.bytes(["repack", "-a", "-d", "-q", "-n", "--local", "--keep-unreachable", "--no-write-bitmap-index"], { signal });
+    await this.git.bytes(["pack-refs", "--all"], { signal });
+  }
+}
+
+/** Returns the content of `objects/info/alternates` by which a repository borrows. It is relative, so that the data folder can move. */
+export function alternatesLine(gitFolder: string, mirror: string): string {
+  return `${relative(join(gitFolder, "objects"), join(mirror, "objects"))}\n`;
+}

@@ -1,0 +1,75 @@
+import { createHash } from "node:crypto";
+import type { SkippedPath } from "../../../generated/gateway/types.ts";
+import { isRecord } from "../../core/util/is-record.ts";
+import { parsedJson } from "../../core/util/parsed-json.ts";
+
+/** State of a workspace's repository. In the store it is a commit of the working tree, whose parents are a commit of the index and HEAD. */
+export interface Checkpoint {
+  readonly id: string;
+  /** Tree of the working files. */
+  readonly tree: string;
+  /** Tree of the index. */
+  readonly index: string;
+  /** Null if the branch has no commit yet. */
+  readonly head: string | null;
+  /** Null if HEAD is detached. */
+  readonly branch: string | null;
+  readonly skipped: readonly SkippedPath[];
+  /** Files that the index has without content, after `git add --intent-to-add`. */
+  readonly intended: readonly string[];
+}
+
+/** An object in the form that git hashes and stores. */
+export interface GitObject {
+  readonly id: string;
+  readonly bytes: Buffer;
+}
+
+export const OBJECT_ID = /^[0-9a-f]{40}$/;
+export const EMPTY_TREE = "4b825dc642cb6eb9a060e54bf8d69288fbee4904";
+/** The time is fixed, so that equal states have equal IDs. */
+const AUTHOR = "Diminuendo <diminuendo@localhost> 1000000000 +0000";
+const COMMIT =
+  /^tree ([0-9a-f]{40})\nparent ([0-9a-f]{40})\n(?:parent ([0-9a-f]{40})\n)?author .*\ncommitter .*\n\nCheckpoint\n\n([^\n]*)\n$/;
+
+/** Returns the checkpoint of a state, and its commits. Pure. */
+export function encodeCheckpoint(state: Omit<Checkpoint, "id">): { checkpoint: Checkpoint; objects: readonly GitObject[] } {
+  const { tree, index, head, branch, skipped, intended } = state;
+  const ofIndex = commitOf(index, [], "Index");
+  const parents = head === null ? [ofIndex.id] : [ofIndex.id, head];
+  const commit = commitOf(tree, parents, `Checkpoint\n\n${JSON.stringify({ index, branch, skipped, intended })}`);
+  return { checkpoint: { ...state, id: commit.id }, objects: [ofIndex, commit] };
+}
+
+/** Returns null for any other commit than a checkpoint. It may come from an archive. Pure. */
+export function decodeCheckpoint(id: string, commit: string): Checkpoint | null {
+  const [, tree, , head = null, json = ""] = COMMIT.exec(commit) ?? [];
+  const fields = parsedJson(json);
+  if (tree === undefined || !isRecord(fields)) return null;
+  const { index, branch, skipped, intended } = fields;
+  if (typeof index !== "string" || !OBJECT_ID.test(index)) return null;
+  if (typeof branch !== "string" && (branch !== null || head === null)) return null;
+  if (!Array.isArray(skipped) || !skipped.every(isSkippedPath)) return null;
+  if (!Array.isArray(intended) || !intended.every((path) => typeof path === "string")) return null;
+  const { checkpoint } = encodeCheckpoint({ tree, index, head, branch, skipped, intended });
+  return checkpoint.id === id ? checkpoint : null;
+}
+
+function isSkippedPath(value: unknown): value is SkippedPath {
+  return isRecord(value) && typeof value["path"] === "string" && (value["reason"] === "size" || value["reason"] === "repository");
+}
+
+function commitOf(tree: string, parents: readonly string[], message: string): GitObject {
+  const lines = [
+    `tree ${tree}`,
+    ...parents.map((parent) => `parent ${parent}`),
+    `author ${AUTHOR}`,
+    `committer ${AUTHOR}`,
+    "",
+    message,
+    "",
+  ];
+  const content = Buffer.from(lines.join("\n"));
+  const bytes = Buffer.concat([Buffer.from(`commit ${content.length}\0`), content]);
+  return { id: createHash("sha1").update(bytes).digest("hex"), bytes };
+}

@@ -1,0 +1,99 @@
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { NoSandbox } from "../../agents/process/no-sandbox.ts";
+import type { Checkpoint } from "./checkpoint.ts";
+import { CheckpointStore } from "./checkpoint-store.ts";
+import { restoreCheckpoint } from "./restore-checkpoint.ts";
+import { takeCheckpoint } from "./take-checkpoint.ts";
+
+const NAMES = { GIT_AUTHOR_NAME: "A", GIT_AUTHOR_EMAIL: "a@example.com", GIT_COMMITTER_NAME: "A", GIT_COMMITTER_EMAIL: "a@example.com" };
+const FIRST = "git init -qb main; mkdir d; echo a > a; echo b > d/b; echo .env > .gitignore; git add -A; git commit -qm first";
+const STATE = `git status --porcelain=v2 --branch -uall; git ls-files -s
+  find . -name .git -prune -o -type l -printf '%p -> %l\\n' -o -type f -printf '%p %m ' -exec cksum {} ';' | sort`;
+
+async function repository(script: string) {
+  const root = mkdtempSync(join(tmpdir(), "checkpoints-"));
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }));
+  const workspace = join(root, "workspace");
+  mkdirSync(workspace);
+  const env = { PATH: process.env["PATH"], HOME: root, ...NAMES };
+  const sh = (command: string) => execFileSync("sh", ["-ec", command], { cwd: workspace, env, encoding: "latin1", stdio: "pipe" });
+  sh(script);
+  const store = await CheckpointStore.open(join(root, "store"), null);
+  const common = () => ({
+    place: { sandbox: new NoSandbox(), workspace, scratch: mkdtempSync(join(root, "scratch-")), mirror: null, isIsolated: false },
+    store,
+    signal: new AbortController().signal,
+  });
+  return {
+    root,
+    sh,
+    store,
+    take: (previous: Checkpoint | null = null) => takeCheckpoint({ ...common(), previous, refreshesIndex: false, onRead() {} }),
+    restore: (checkpoint: Checkpoint) => restoreCheckpoint({ ...common(), checkpoint, isInPlace: false }),
+  };
+}
+
+test.for([
+  ["a commit on another branch", "git checkout -qb other; echo x > x; git add -A; git commit -qm x"],
+  ["files that become folders and links", "rm -r a d; mkdir a; echo x > a/x; ln -s a d; chmod -x run"],
+  ["new rules that hide new files", "mkdir n; echo hidden > n/.gitignore; echo x > n/hidden; echo y >> .gitignore; echo y > y"],
+  ["an ignored file that is committed", "git add -f .env; echo > .gitignore; git commit -qam secret"],
+  ["a conflict", "git commit -qam one; git checkout -qb b HEAD~; echo c > a; git commit -qam two; git merge main || true"],
+  ["a removed repository", "rm -rf .git"],
+  ["a damaged repository", "for f in .git/index .git/config .git/HEAD; do echo junk > $f; done; touch .git/index.lock"],
+  ["overwritten objects", "chmod -R u+w .git; for f in .git/objects/??/*; do echo junk > $f; done"],
+])("a restore undoes %s", async ([, change]) => {
+  const { sh, take, restore, store } = await repository(`${FIRST}; echo staged > a; git add a; echo working > a; rm d/b; echo secret > .env
+    echo x > run; chmod +x run; ln -s missing link; echo x > "$(printf -- '-\\377 :(x)\\n*')"; echo i > intended; git add -N intended`);
+  const before = sh(STATE);
+  const checkpoint = await take();
+  expect(sh(STATE)).toBe(before);
+  expect(await store.read(checkpoint.id)).toEqual(checkpoint);
+  sh(`mkdir -p d; ${change}`);
+  await restore(checkpoint);
+  expect(sh(STATE)).toBe(before);
+  expect(sh("ls .git")).not.toContain("MERGE_HEAD");
+  expect((await take(checkpoint)).id).toBe(checkpoint.id);
+});
+
+test.for([
+  ["a branch without commits", "git init -qb main; echo x > x"],
+  ["a detached HEAD", `${FIRST}; git checkout -q --detach`],
+  ["a split index", `${FIRST}; git update-index --split-index; echo x > x; git add x`],
+])("a checkpoint holds %s", async ([, script]) => {
+  const { sh, take, restore } = await repository(script);
+  const before = sh(STATE);
+  const checkpoint = await take();
+  sh("git checkout -qB main; echo y > y; git add -A; git commit -qm later");
+  await restore(checkpoint);
+  expect(sh(STATE)).toBe(before);
+});
+
+test("nested repositories and huge files are skipped and kept, and no program of a repository runs", async () => {
+  const plant = `git config filter.x.clean 'touch ~/ran; cat'; git config core.fsmonitor 'touch ~/ran'; echo '* filter=x' > .gitattributes
+    for hook in reference-transaction post-index-change; do printf '#!/bin/sh\\ntouch ~/ran' > .git/hooks/$hook; chmod +x .git/hooks/$hook; done`;
+  const { root, sh, take, restore } = await repository(`${FIRST}; git init -q empty; truncate -s 101M huge; mkdir sub; (cd sub; ${FIRST})
+    git add sub; (cd sub; ${plant}; echo changed > a); ${plant}; echo changed > a`);
+  const checkpoint = await take();
+  expect(checkpoint.skipped).toEqual([
+    { path: "empty", reason: "repository" },
+    { path: "huge", reason: "size" },
+  ]);
+  sh("echo small > huge; echo again > a");
+  await restore(checkpoint);
+  expect(sh("cat huge a; ls -A empty")).toBe("small\nchanged\n.git\n");
+  expect(existsSync(join(root, "ran"))).toBe(false);
+});
+
+test("a repository that lacks an object, or borrows from another one, gets no checkpoint", async () => {
+  const { sh, take, store } = await repository(FIRST);
+  sh("rm -f .git/objects/$(git rev-parse :a | sed 's|..|&/|')");
+  await expect(take()).rejects.toThrow("The repository is incomplete.");
+  sh("echo ../../../other > .git/objects/info/alternates");
+  await expect(take()).rejects.toThrow("borrows objects");
+  expect(await store.git.text(["for-each-ref"])).toBe("");
+});

@@ -1,0 +1,149 @@
+import { join } from "node:path";
+import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { withFolder } from "../../files/workspace/workspace-path.ts";
+import { type Checkpoint, EMPTY_TREE } from "./checkpoint.ts";
+import { alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
+import { copyObjects } from "./copy-objects.ts";
+import { configVariables, Git, GitError } from "./git.ts";
+import type { GitPlace } from "./git-sandboxes.ts";
+import { joined, OWN_GIT, openWorkTree, sortOut, toBytes, untrackedFiles, updateIndex } from "./work-tree.ts";
+
+export interface Restore {
+  readonly place: GitPlace;
+  readonly store: CheckpointStore;
+  readonly checkpoint: Checkpoint;
+  /** Whether the workspace is the folder of a user. Its repository is never replaced, and its locks are respected. */
+  readonly isInPlace: boolean;
+  readonly signal: AbortSignal;
+}
+
+/** Entries of `.git` that mean an unfinished merge, rebase, cherry-pick or revert. */
+const OPERATIONS = [
+  "AUTO_MERGE",
+  "CHERRY_PICK_HEAD",
+  "MERGE_AUTOSTASH",
+  "MERGE_HEAD",
+  "MERGE_MODE",
+  "MERGE_MSG",
+  "MERGE_RR",
+  "REBASE_HEAD",
+  "REVERT_HEAD",
+  "SQUASH_MSG",
+  "rebase-apply",
+  "rebase-merge",
+  "sequencer",
+];
+/** Entries that killed commands leave, and one that would lead git to another repository. */
+const OBSTACLES = ["index.lock", "HEAD.lock", "packed-refs.lock", "commondir"];
+const CONFIG = "[core]\n\trepositoryformatversion = 0\n\tfilemode = true\n\tbare = false\n\tlogallrefupdates = true\n";
+const ALTERNATES = ".git/objects/info/alternates";
+const EMPTY_BLOB = "e69de29bb2d1d6434b8b29ae775ad8c2e48c5391";
+/** Maximum depth of new `.gitignore` files that hide each other. */
+const CLEANING_ROUNDS = 10;
+/** For the reflog. */
+const COMMITTER = { GIT_COMMITTER_NAME: "Diminuendo", GIT_COMMITTER_EMAIL: "diminuendo@localhost" };
+
+/** See `Checkpoints.restore`. */
+export async function restoreCheckpoint(restore: Restore): Promise<boolean> {
+  const { place, isInPlace, signal } = restore;
+  const hadConfig = (await statWorkspaceEntry(place.workspace, ".git/config"))?.isFile() === true;
+  try {
+    await attempt(restore);
+    return !hadConfig;
+  } catch (error) {
+    if (isInPlace || !(error instanceof GitError)) throw error;
+    const { exitCode } = await repositoryOf(place).run(["fsck", "--connectivity-only", "--no-dangling"], { signal });
+    if (exitCode === 0) throw error;
+  }
+  await removeTreeInside(place.workspace, ".git");
+  await attempt(restore);
+  return true;
+}
+
+async function attempt(restore: Restore): Promise<void> {
+  const { place, store, checkpoint, isInPlace, signal } = restore;
+  const { workspace } = place;
+  const borrows = !isInPlace && (await repair(restore));
+  const git = (await openWorkTree(place)).with({
+    GIT_OBJECT_DIRECTORY: join(workspace, ".git/objects"),
+    GIT_INDEX_FILE: join(workspace, ".git/index"),
+  });
+  await copyObjects({
+    from: store.git,
+    to: git,
+    revisions: [checkpoint.id, ...(borrows ? ["--not", "--alternate-refs"] : [])],
+    receive: (pack) => git.bytes(["index-pack", "--stdin"], { input: pack, signal }),
+    signal,
+  });
+  await restoreFiles(git, restore);
+  await git.bytes(["read-tree", "--reset", checkpoint.index], { signal });
+  if (checkpoint.intended.length > 0) {
+    const input = joined(checkpoint.intended.map(toBytes));
+    await git.bytes(["add", "--intent-to-add", "--force", "--pathspec-from-file=-", "--pathspec-file-nul"], { input, signal });
+  }
+  await restoreHead(repositoryOf(place), checkpoint, signal);
+  for (const name of OPERATIONS) await removeTreeInside(workspace, `.git/${name}`);
+}
+
+/** Creates what a repository lacks. Returns whether it borrows from the mirror. */
+async function repair({ place: { workspace, mirror }, checkpoint }: Restore): Promise<boolean> {
+  for (const path of [".git", ".git/refs", ".git/objects", ".git/objects/info"]) {
+    if (!(await statWorkspaceEntry(workspace, path))?.isDirectory()) await removeTreeInside(workspace, path);
+    await withFolder(workspace, path, { createsFolders: true }, async () => undefined);
+  }
+  const locks = checkpoint.branch === null || checkpoint.branch.includes("..") ? [] : [`refs/heads/${checkpoint.branch}.lock`];
+  for (const name of [...OBSTACLES, ...locks]) await removeTreeInside(workspace, `.git/${name}`);
+  for (const [path, content] of Object.entries({ ".git/HEAD": "ref: refs/heads/main\n", ".git/config": CONFIG })) {
+    if ((await statWorkspaceEntry(workspace, path))?.isFile()) continue;
+    await removeTreeInside(workspace, path);
+    await writeWorkspaceFile(workspace, path, content);
+  }
+  await removeTreeInside(workspace, ALTERNATES);
+  if (mirror !== null) await writeWorkspaceFile(workspace, ALTERNATES, alternatesLine(join(workspace, ".git"), mirror));
+  return mirror !== null;
+}
+
+/** Writes the files that differ. Only then does it delete others, so that the checkpoint's own rules decide what is ignored. */
+async function restoreFiles(git: Git, { place: { workspace, scratch }, checkpoint, isInPlace, signal }: Restore): Promise<void> {
+  const readTree = () => git.bytes(["read-tree", "--reset", checkpoint.tree], { signal });
+  await readTree().catch(async (error: unknown) => {
+    if (isInPlace || !(error instanceof GitError)) throw error;
+    await removeTreeInside(workspace, ".git/index");
+    await readTree();
+  });
+  const kept = new Set(checkpoint.skipped.map(({ path }) => toBytes(path)));
+  await updateIndex(git, ["--force-remove", "--stdin"], [...kept], signal);
+  await git.bytes(["update-index", "-q", "--ignore-submodules", "--ignore-missing", "--refresh"], { signal });
+  await git.bytes(["checkout-index", "--all", "--force", "--index"], { signal });
+  const removing = git.with({ GIT_INDEX_FILE: join(scratch, OWN_GIT, "removed") });
+  for (let round = 1; ; round++) {
+    const extra = (await sortOut(workspace, await untrackedFiles(git, signal))).stored.filter((path) => !isBelow(kept, path));
+    const rules = round < CLEANING_ROUNDS ? extra.filter((path) => /(^|\/)\.gitignore$/.test(path)) : [];
+    if (extra.length === 0) return;
+    // Git deletes the files of an index that the new tree lacks, and the folders that become empty.
+    await removeTreeInside(scratch, `${OWN_GIT}/removed`);
+    const entries = (rules.length > 0 ? rules : extra).map((path) => `100644 ${EMPTY_BLOB}\t${path}`);
+    await updateIndex(removing, ["--index-info"], entries, signal);
+    await removing.bytes(["read-tree", "--reset", "-u", EMPTY_TREE], { signal });
+    if (rules.length === 0) return;
+  }
+}
+
+function isBelow(paths: ReadonlySet<string>, path: string): boolean {
+  return paths.size > 0 && path.split("/").some((_, depth, names) => paths.has(names.slice(0, depth + 1).join("/")));
+}
+
+async function restoreHead(git: Git, { head, branch }: Checkpoint, signal: AbortSignal): Promise<void> {
+  const ref = branch === null ? "HEAD" : `refs/heads/${branch}`;
+  await git.bytes(["update-ref", "--no-deref", "-m", "restore a checkpoint", ...(head === null ? ["-d", ref] : [ref, head])], { signal });
+  if (branch !== null) await git.bytes(["symbolic-ref", "HEAD", ref], { signal });
+}
+
+/** Returns git with the workspace's own configuration, for commands that run no other program of it than hooks and the monitor. */
+function repositoryOf({ sandbox, workspace }: GitPlace): Git {
+  const settings = configVariables([
+    ["core.hooksPath", "/dev/null"],
+    ["core.fsmonitor", "false"],
+  ]);
+  return new Git(sandbox, workspace, { GIT_DIR: join(workspace, ".git"), GIT_ALLOW_PROTOCOL: "none", ...settings, ...COMMITTER });
+}

@@ -1,0 +1,92 @@
+import { lutimes } from "node:fs/promises";
+import { deflateSync } from "node:zlib";
+import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { readInside, withEntry } from "../../files/workspace/workspace-path.ts";
+import { type Checkpoint, encodeCheckpoint, OBJECT_ID } from "./checkpoint.ts";
+import { expectSuccess, type Git, GitError } from "./git.ts";
+import type { GitPlace } from "./git-sandboxes.ts";
+import { readHead } from "./read-head.ts";
+import { fields, MAX_COPIED_BYTES, OWN_GIT, sortOut, toText, untrackedFiles, updateIndex } from "./work-tree.ts";
+
+const INDEX = `${OWN_GIT}/index`;
+
+/**
+ * Writes the objects of a checkpoint to the scratch folder. Changes nothing in the workspace.
+ *
+ * @param git see `openWorkTree`
+ * @throws GitError
+ */
+export async function snapshot(place: GitPlace, git: Git, signal: AbortSignal): Promise<Checkpoint> {
+  const { workspace, scratch } = place;
+  const { branch, commit: head } = (await readHead(workspace)) ?? { branch: null, commit: null };
+  if (branch === ".invalid") throw new GitError("The repository stores its branches as a reftable, which is not supported.");
+  if (head === null && branch === null) throw new GitError("The repository is damaged: it has no valid HEAD.");
+  if (head !== null && !OBJECT_ID.test(head)) throw new GitError("The repository uses SHA-256, which is not supported.");
+  await copyIndex(place);
+  const [staged, changes, untracked] = await all([
+    git.run(["write-tree", "--missing-ok"], { signal }),
+    changedFiles(git, signal),
+    untrackedFiles(git, signal),
+  ]);
+  const pathsOf = (kinds: RegExp) => [...changes].filter(([, kind]) => kinds.test(kind)).map(([path]) => path);
+  const hasConflicts = pathsOf(/U/).length > 0;
+  if (!hasConflicts) expectSuccess(staged);
+  // No tree can hold conflicts.
+  const index = hasConflicts ? await treeOf(git, head, signal) : objectId(staged.output.toString());
+  const { stored, special, skipped } = await sortOut(workspace, [...pathsOf(/[^D]/), ...untracked]);
+  const deleted = [...pathsOf(/D/), ...special];
+  await updateIndex(git, ["--force-remove", "--stdin"], deleted, signal);
+  await updateIndex(git, ["--add", "--remove", "--replace", "--stdin"], stored, signal);
+  const isClean = deleted.length + stored.length === 0 && !hasConflicts;
+  const tree = isClean ? index : objectId(await git.text(["write-tree", "--missing-ok"], { signal }));
+  const { checkpoint, objects } = encodeCheckpoint({ tree, index, head, branch, skipped, intended: pathsOf(/A/).map(toText) });
+  await all(
+    objects.map(({ id, bytes }) => writeWorkspaceFile(scratch, `${OWN_GIT}/objects/${id.slice(0, 2)}/${id.slice(2)}`, deflateSync(bytes))),
+  );
+  return checkpoint;
+}
+
+/** Copies the index with its time, by which git decides whose content it has to compare. */
+async function copyIndex({ workspace, scratch }: GitPlace): Promise<void> {
+  await all([INDEX, `${INDEX}.lock`].map((path) => removeTreeInside(scratch, path)));
+  const stats = await statWorkspaceEntry(workspace, ".git/index");
+  const index = await readInside(workspace, ".git/index", MAX_COPIED_BYTES);
+  if (stats === null || index === null) return;
+  await writeWorkspaceFile(scratch, INDEX, index);
+  await withEntry(scratch, INDEX, { follows: "none" }, ({ location }) => lutimes(location, stats.atime, stats.mtime));
+  // The extension `link` names the file with the rest of a split index.
+  for (let at = index.indexOf("link\0"); at >= 0; at = index.indexOf("link\0", at + 1)) {
+    const name = `sharedindex.${index.toString("hex", at + 8, at + 28)}`;
+    const shared = await readInside(workspace, `.git/${name}`, MAX_COPIED_BYTES);
+    if (shared !== null) await writeWorkspaceFile(scratch, `${OWN_GIT}/${name}`, shared);
+  }
+}
+
+/** Returns the files of the index that may differ from it, each with the letter of its status. */
+async function changedFiles(git: Git, signal: AbortSignal): Promise<Map<string, string>> {
+  const listed = fields(await git.bytes(["diff-files", "-z", "--name-status", "--no-renames", "--ignore-submodules=dirty"], { signal }));
+  const changes = new Map<string, string>();
+  for (let at = 0; at < listed.length; at += 2) {
+    const [kind = "", path = ""] = listed.slice(at, at + 2);
+    // A file with a conflict is listed twice.
+    if (!changes.has(path)) changes.set(path, kind);
+  }
+  return changes;
+}
+
+async function treeOf(git: Git, commit: string | null, signal: AbortSignal): Promise<string> {
+  if (commit === null) return objectId(await git.text(["hash-object", "-w", "-t", "tree", "--stdin"], { signal }));
+  return objectId(await git.text(["rev-parse", "--verify", `${commit}^{tree}`], { signal }));
+}
+
+function objectId(output: string): string {
+  const id = output.trim();
+  if (!OBJECT_ID.test(id)) throw new GitError("Git has returned no tree.");
+  return id;
+}
+
+/** Like `Promise.all`, but no command is still running when it rejects. */
+async function all<Steps extends readonly Promise<unknown>[] | []>(steps: Steps) {
+  await Promise.allSettled(steps);
+  return Promise.all(steps);
+}

@@ -1,0 +1,78 @@
+import { join } from "node:path";
+import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { readInside } from "../../files/workspace/workspace-path.ts";
+import type { Checkpoint } from "./checkpoint.ts";
+import { alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
+import { copyObjects } from "./copy-objects.ts";
+import { type Git, GitError } from "./git.ts";
+import type { GitPlace } from "./git-sandboxes.ts";
+import { snapshot } from "./snapshot.ts";
+import { openWorkTree } from "./work-tree.ts";
+
+export interface Taking {
+  readonly place: GitPlace;
+  readonly store: CheckpointStore;
+  /** A checkpoint that the store is known to have. */
+  readonly previous: Pick<Checkpoint, "id" | "head"> | null;
+  /** Whether the workspace's index may be refreshed first, as `git status` does. */
+  readonly refreshesIndex: boolean;
+  /** Called when the working files have been read. */
+  readonly onRead: () => void;
+  readonly signal: AbortSignal;
+}
+
+const MAX_ALTERNATES_BYTES = 8192;
+
+/** Reads the state of a workspace in its sandbox, and adds it to the store. @throws GitError */
+export async function takeCheckpoint({ place, store, previous, refreshesIndex, onRead, signal }: Taking): Promise<Checkpoint> {
+  await checkBorrowing(place);
+  const git = await openWorkTree(place);
+  if (refreshesIndex) await refreshIndex(git, place, signal);
+  const checkpoint = await snapshot(place, git, signal);
+  onRead();
+  if (checkpoint.id === previous?.id) return checkpoint;
+  const known = await knownCommits(store, place, previous, checkpoint, signal);
+  const isCopied = await copyObjects({
+    from: git,
+    to: store.git,
+    // The workspace may have lost commits that the store has. The store itself rejects a pack that lacks something.
+    revisions: ["--ignore-missing", checkpoint.id, "--not", ...known.flatMap((commit) => [commit, `${commit}^{tree}`])],
+    receive: (pack) => store.receive(pack, [checkpoint.id], signal),
+    signal,
+  });
+  if (!isCopied) await store.keep([checkpoint.id], signal);
+  return checkpoint;
+}
+
+/** Returns commits that the store has, and whose history therefore need not be listed. */
+async function knownCommits(
+  store: CheckpointStore,
+  { mirror }: GitPlace,
+  previous: Taking["previous"],
+  { head }: Checkpoint,
+  signal: AbortSignal,
+): Promise<string[]> {
+  const earlier = previous?.head == null ? [] : [previous.head];
+  if (head === null || head === previous?.head || mirror === null) return earlier;
+  return [
+    ...earlier,
+    ...(await store.git.text(["rev-list", "--no-walk", "--max-count=20", "--alternate-refs", "--ignore-missing", head], { signal }))
+      .split("\n")
+      .filter(Boolean),
+  ];
+}
+
+/** Without isolation, git would read the objects of any repository that the workspace names. */
+async function checkBorrowing({ workspace, mirror, isIsolated }: GitPlace): Promise<void> {
+  const path = ".git/objects/info/alternates";
+  if (isIsolated || (await statWorkspaceEntry(workspace, path)) === null) return;
+  const line = (await readInside(workspace, path, MAX_ALTERNATES_BYTES))?.toString().trim();
+  if (line === "" || (mirror !== null && line === alternatesLine(join(workspace, ".git"), mirror).trim())) return;
+  throw new GitError("The repository borrows objects from another one. Run `git repack -a -d`, and delete .git/objects/info/alternates.");
+}
+
+/** Until the index is written again, git compares the content of all files that are from the same second, as after a clone. */
+async function refreshIndex(git: Git, { workspace }: GitPlace, signal: AbortSignal): Promise<void> {
+  const environment = { GIT_INDEX_FILE: join(workspace, ".git/index") };
+  await git.run(["update-index", "-q", "--unmerged", "--ignore-submodules", "--ignore-missing", "--refresh"], { environment, signal });
+}

@@ -1,0 +1,89 @@
+import { lstat } from "node:fs/promises";
+import { join } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { SkippedPath } from "../../../generated/gateway/types.ts";
+import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { nullIfOutside, readInside, withFolder } from "../../files/workspace/workspace-path.ts";
+import { Git } from "./git.ts";
+import type { GitPlace } from "./git-sandboxes.ts";
+
+/* Paths from git are bytes in any encoding. Here they are strings with one character for each byte. */
+
+/** The gateway's git directory, in the scratch folder. */
+export const OWN_GIT = "git";
+/** Maximum size of a file of `.git` that is copied. */
+export const MAX_COPIED_BYTES = 512 * 1024 * 1024;
+const CONFIG = `[core]
+	repositoryformatversion = 0
+	excludesFile = /dev/null
+	attributesFile = /dev/null
+	looseCompression = 1
+	safecrlf = false
+`;
+
+/**
+ * Returns git on the files and objects of a workspace, with a git directory of its own. The workspace's configuration and hooks do not
+ * count, and new objects go to the scratch folder. Only use commands that do not run git in nested repositories, as `add` and `status` do.
+ */
+export async function openWorkTree({ sandbox, workspace, scratch }: GitPlace): Promise<Git> {
+  const copied = async (path: string) => (await readInside(workspace, `.git/${path}`, MAX_COPIED_BYTES).catch(nullIfOutside)) ?? "";
+  const files = {
+    HEAD: "ref: refs/heads/none\n",
+    config: CONFIG,
+    "objects/info/alternates": `${join(workspace, ".git/objects")}\n`,
+    "info/exclude": await copied("info/exclude"),
+    shallow: await copied("shallow"),
+  };
+  await Promise.all([
+    ...Object.entries(files).map(([path, content]) => writeWorkspaceFile(scratch, `${OWN_GIT}/${path}`, content)),
+    withFolder(scratch, `${OWN_GIT}/refs`, { createsFolders: true }, async () => undefined),
+  ]);
+  return new Git(sandbox, workspace, { GIT_DIR: join(scratch, OWN_GIT), GIT_WORK_TREE: workspace, GIT_LITERAL_PATHSPECS: "1" });
+}
+
+/** Returns the files that are neither in the index nor ignored. A nested repository is one entry that ends with a slash. */
+export async function untrackedFiles(git: Git, signal: AbortSignal): Promise<string[]> {
+  return fields(await git.bytes(["ls-files", "-z", "--others", "--exclude-standard"], { signal }));
+}
+
+/** Divides paths into those that a checkpoint stores, those that it skips, and those that are neither files, links nor folders. */
+export async function sortOut(
+  workspace: string,
+  paths: readonly string[],
+): Promise<Record<"stored" | "special", string[]> & { skipped: SkippedPath[] }> {
+  const root = Buffer.from(`${workspace}/`);
+  // A link in the place of a folder can only lead to a wrong size: git reads the files, in the sandbox.
+  const facts = await Promise.all(paths.map((path) => lstat(Buffer.concat([root, Buffer.from(path, "latin1")])).catch(() => null)));
+  const sorted = { stored: [] as string[], special: [] as string[], skipped: [] as SkippedPath[] };
+  for (const [index, path] of paths.entries()) {
+    const stats = facts[index];
+    if (path.endsWith("/")) sorted.skipped.push({ path: toText(path.slice(0, -1)), reason: "repository" });
+    else if (stats?.isFile() && stats.size > LIMITS.checkpointFileBytes) sorted.skipped.push({ path: toText(path), reason: "size" });
+    else if (stats && !stats.isFile() && !stats.isSymbolicLink() && !stats.isDirectory()) sorted.special.push(path);
+    else sorted.stored.push(path);
+  }
+  return sorted;
+}
+
+/** Runs `git update-index` for each entry. */
+export async function updateIndex(git: Git, options: readonly string[], entries: readonly string[], signal: AbortSignal): Promise<void> {
+  if (entries.length > 0) await git.bytes(["update-index", "-z", ...options], { input: joined(entries), signal });
+}
+
+/** Splits the output of a command with `-z`. */
+export function fields(output: Buffer): string[] {
+  return output.toString("latin1").split("\0").slice(0, -1);
+}
+
+/** Returns the input of a command with `-z`. */
+export function joined(entries: readonly string[]): Buffer {
+  return Buffer.from(entries.map((entry) => `${entry}\0`).join(""), "latin1");
+}
+
+export function toText(path: string): string {
+  return Buffer.from(path, "latin1").toString();
+}
+
+export function toBytes(path: string): string {
+  return Buffer.from(path).toString("latin1");
+}
