@@ -107,6 +107,7 @@ import "./requirements/agent-reports.tsp";
 import "./requirements/output.tsp";
 import "./requirements/outliving-turns.tsp";
 import "./requirements/file-versions.tsp";
+import "./requirements/checkpoints.tsp";
 import "./requirements/identity.tsp";
 import "./requirements/activity.tsp";
 import "./requirements/queue.tsp";

@@ -5,6 +5,7 @@ import { AGENT_REPORT_MUTANTS } from "./agent-report-mutants.ts";
 import { AGENT_START_MUTANTS } from "./agent-start-mutants.ts";
 import { AUTOMATION_MUTANTS } from "./automation-mutants.ts";
 import { BILLING_MUTANTS } from "./billing-mutants.ts";
+import { CHECKPOINT_MUTANTS } from "./checkpoint-mutants.ts";
 import { CONCORDANCE_MUTANTS } from "./concordance-mutants.ts";
 import { CONNECTION_MUTANTS } from "./connection-mutants.ts";
 import { FILE_VERSION_MUTANTS } from "./file-version-mutants.ts";
@@ -41,6 +42,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...AGENT_REPORT_MUTANTS,
   ...MCP_MUTANTS,
   ...FILE_VERSION_MUTANTS,
+  ...CHECKPOINT_MUTANTS,
   ...ACTIVITY_MUTANTS,
   ...UPLOAD_MUTANTS,
   ...ACCESS_MUTANTS,
