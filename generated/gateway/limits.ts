@@ -97,6 +97,8 @@ export const LIMITS = {
   agentOutputRate: 16777216,
   /** Maximum length of a line that an agent writes to its standard output. In bytes. */
   agentLineBytes: 16777216,
+  /** Maximum number of registered repositories of a tenant. In repositories. */
+  repositories: 200,
   /** Time for cloning the repository of a session. In ms. */
   cloneTimeout: 300000,
   /** Maximum size of a cloned repository with its history. In bytes. */

@@ -62,7 +62,11 @@ export async function createModules(core: Core, port: number, connections: () =>
   const editorProjects = new EditorProjects({
     layout: storage.layout,
     catalogue,
-    isPermitted: async () => core.config.devMode,
+    isPermitted: (tenantId, folder): Promise<boolean> =>
+      repositories.folders.check(tenantId, folder).then(
+        () => true,
+        () => false,
+      ),
     hiddenPaths: () => hiddenPaths(core.config),
   });
   parts.provisions.add(editorProjects.provide);
@@ -70,8 +74,9 @@ export async function createModules(core: Core, port: number, connections: () =>
   const people = use("people", peopleModule, parts, verifier, identity);
   const settings = use("settings", settingsModule, parts, new ConfigurationRecorder({ storage, log }), shared?.configStore ?? null);
   // Before skills and credentials, whose provisions add to the files of the repository.
-  const integrations = use("integrations", integrationsModule, parts);
-  const repositories = use("repositories", repositoriesModule, parts);
+  const integrations = use("integrations", integrationsModule);
+  const credential = (tenantId: string, name: string): Promise<string | null> => credentials.store.find(tenantId, name);
+  const repositories = use("repositories", repositoriesModule, parts, integrations, credential);
   const skills = use("skills", skillsModule, parts, settings);
   const credentials = use("credentials", credentialsModule, parts, people, settings);
   const developerTenant = core.config.devMode ? DEVELOPER.tenantId : null;
@@ -79,7 +84,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     developerTenant,
     people,
     settings,
-    integrations,
+    integrations: repositories,
     credentials: credentials.store,
     personal: credentials.personal,
     signInKeeper: credentials.signIns,

@@ -147,6 +147,14 @@ export async function sessionsUsingRepository(storage: Reader, tenantId: string,
   return fromRows<{ id: string; repository: SessionRepository }>({ id: "id", repository: json("repository") }, rows);
 }
 
+/** Returns one session's `source` and `repository` for each repository that sessions have begun with. */
+export async function originsOfSessions(storage: Reader, tenantId: string) {
+  const sql = `SELECT source, repository FROM sessions WHERE source IS NOT NULL OR repository IS NOT NULL
+    GROUP BY source ->> 'repositoryId', repository ->> 'owner', repository ->> 'name'`;
+  const columns = { source: RECORD.source, repository: RECORD.repository };
+  return fromRows<Pick<SessionRecord, "source" | "repository">>(columns, await query(storage, tenantId, sql, []));
+}
+
 export function insertSession(session: SessionRecord & Partial<StoredSession>): Statement {
   const { names, placeholders, values } = toSql(COLUMNS, session);
   return { sql: `INSERT INTO sessions (${names}) VALUES (${placeholders})`, params: values };

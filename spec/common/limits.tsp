@@ -146,6 +146,9 @@ enum Limit {
   /** Maximum length of a line that an agent writes to its standard output. */
   @unit("bytes") agentLineBytes: 16777216,
 
+  /** Maximum number of registered repositories of a tenant. */
+  @unit("repositories") repositories: 200,
+
   /** Time for cloning the repository of a session. */
   @unit("ms") cloneTimeout: 300000,
 

@@ -10,6 +10,7 @@ import { type ObjectsConfig, readObjects } from "./objects.ts";
 import { type PodiumConfig, readPodium } from "./podium.ts";
 import { readNetworks } from "./private-networks.ts";
 import { type RateLimitConfig, readRateLimits } from "./rate-limits.ts";
+import { type RepositoryRoot, readRepositoryRoots } from "./repository-roots.ts";
 import { readSandbox, type SandboxConfig } from "./sandbox.ts";
 import { readStore, type StoreConfig } from "./store.ts";
 import { readTelemetry, type TelemetryConfig } from "./telemetry.ts";
@@ -43,6 +44,8 @@ export interface Config
   integrationNetworks: readonly string[];
   /** Private addresses and ranges in which the endpoints of webhooks and the MCP servers of members may be. */
   webhookNetworks: readonly string[];
+  /** Folders below which tenants may use folders of the machine. */
+  repositoryRoots: readonly RepositoryRoot[];
   /** Authority that grants credits: members of the tenant with the permission `billing:write`, or only operators of the gateway. */
   creditGrants: "tenant" | "operator";
   /** IDs of users who are operators of the gateway; null if the variable is not set. */
@@ -83,6 +86,7 @@ export function readConfig(variables: Env): Config {
     encryptionKeys: readEncryptionKeys(env, problems),
     integrationNetworks: readNetworks(env, "INTEGRATION_NETWORKS", devMode, problems),
     webhookNetworks: readNetworks(env, "WEBHOOK_ALLOW", devMode, problems),
+    repositoryRoots: readRepositoryRoots(env, problems),
     creditGrants:
       oneOf(env, "CREDIT_GRANTS", ["operator", "tenant"], devMode ? "tenant" : "operator", problems) === "tenant" ? "tenant" : "operator",
     operators: env["OPERATORS"] ? env["OPERATORS"].split(",").flatMap((userId) => userId.trim() || []) : null,

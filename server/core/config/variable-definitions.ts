@@ -19,6 +19,11 @@ const PROCESS = {
     about: "no authentication: everyone is the owner of the tenant `dev`. Requires a loopback address",
   },
   DATA_DIR: { default: "./data", about: "[folder of all stored data](../operate/backup.md#data-folder)" },
+  REPOSITORY_ROOTS: {
+    ifUnset: "any folder in dev mode, else none",
+    about:
+      "folders below which tenants may [register repositories](../guides/repositories.md#register-a-repository), like `acme=/srv/acme,*=/srv/shared`. `*` is every tenant",
+  },
   DRAIN_TIME: { default: "600000", about: "time in ms for which a [drain](../operate/service.md#drain) waits for running turns" },
   ENCRYPTION_KEYS: { about: "keys that [encrypt stored secrets](../guides/credentials.md#encryption), separated by commas" },
 } as const;
@@ -42,7 +47,7 @@ const NETWORK = {
     about:
       "private addresses and ranges that [webhooks](../guides/webhooks.md), [notifications](../guides/notifications.md), push services and the MCP servers of members may use, like `10.0.0.0/8`, separated by commas. Dev mode adds loopback",
   },
-  INTEGRATION_NETWORKS: { about: "the same for [integrations](../guides/integrations.md)" },
+  INTEGRATION_NETWORKS: { about: "the same for [integrations](../guides/integrations.md) and [repositories](../guides/repositories.md)" },
   SIGN_IN_PROVIDER_NETWORKS: { about: "the same for providers of [single sign-on](../operate/sign-in.md#single-sign-on)" },
 } as const;
 

@@ -1,6 +1,8 @@
 export const REPOSITORY_TABLES = `
   CREATE TABLE repositories (
-    id TEXT PRIMARY KEY,
+    -- In the order of registration.
+    number INTEGER PRIMARY KEY,
+    id TEXT NOT NULL UNIQUE,
     name TEXT NOT NULL,
     kind TEXT NOT NULL,
     location TEXT NOT NULL UNIQUE,
@@ -12,7 +14,6 @@ export const REPOSITORY_TABLES = `
     created_at INTEGER NOT NULL,
     version INTEGER NOT NULL
   ) STRICT;
-  CREATE INDEX repositories_newest ON repositories (created_at, id);
 
   ALTER TABLE sessions ADD COLUMN in_place_folder TEXT;
   -- As JSON.

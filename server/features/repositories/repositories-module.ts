@@ -1,18 +1,78 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import { found } from "../../core/request/resource.ts";
+import { isResponsible } from "../../core/util/responsible.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
+import { CheckoutsOperations } from "../integrations/github/checkouts-operations.ts";
+import { GithubRepositories } from "../integrations/github/github-repositories.ts";
+import type { Integrations } from "../integrations/integrations-module.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
+import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
+import { createOriginParts } from "./origins/origin-parts.ts";
+import type { OriginsOptions } from "./origins/origins.ts";
 import { PullRequestsOperations } from "./pull-requests/pull-requests-operations.ts";
+import { Registration } from "./registration.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
 
 /** Serves the repositories of tenants, the clones of sessions, and the way back of their work. */
-export function repositoriesModule(_context: ModuleContext, _parts: SessionParts) {
+export function repositoriesModule(
+  context: ModuleContext,
+  parts: SessionParts,
+  integrations: Integrations,
+  credential: OriginsOptions["credential"],
+) {
+  const { storage, gateways, config, log, now } = context;
+  const { directory, owners, provisions, git } = parts;
+  const { store, folders, origins, branches, remotes, mirrors, removal } = createOriginParts(context, parts, integrations, credential);
+  const registration = new Registration(folders, config.integrationNetworks);
+  const hasCredential = async (tenantId: string, name: string) => (await credential(tenantId, name)) !== null;
+
+  const recordOf = async (tenantId: string, sessionId: string) => (await directory.find(tenantId, sessionId)).record;
+  const continueOnOwner = owners.define("session.clone", ({ record }, { tenantId }): void => repositories.continueClone(tenantId, record));
+  const repositories = new GithubRepositories({
+    github: integrations.github,
+    remotes,
+    originOf: async (tenantId, repository) => found(await origins.ofSession(tenantId, { source: null, repository }), "repository"),
+    branches,
+    sandboxes: git.sandboxes,
+    storage,
+    recordOf,
+    changed: (tenantId, sessionId, repository) => git.setFields(tenantId, sessionId, { repository }),
+    log,
+    ...(gateways.isCluster && { continueOnOwner }),
+  });
+  // Another gateway would begin a second clone in the same folder.
+  directory.keepWhile((sessionId) => repositories.isCloning(sessionId));
+  gateways.onGone(() => {
+    const resumeAll = async () => {
+      for (const tenantId of await directory.tenants()) if (isResponsible(gateways, tenantId)) await repositories.resume(tenantId);
+    };
+    resumeAll().catch((error: unknown) => log.warn({ error }, "continuing with repositories failed"));
+  });
+  provisions.add((starting) => repositories.provide(starting));
+
   return {
+    folders,
+    repositories,
     operations: {
-      repositories: new RepositoriesOperations(),
-      folders: new FoldersOperations(),
+      repositories: new RepositoriesOperations({ store, registration, origins, mirrors, removal, hasCredential, now }),
+      folders: new FoldersOperations(folders),
+      checkouts: new CheckoutsOperations(repositories, integrations.journal),
       sessionCommits: new CommitsOperations(),
       sessionPullRequests: new PullRequestsOperations(),
     },
-  } satisfies Module;
+    auditNames: [{ prefix: "repositories/", table: "repositories", id: "id", name: "name" }],
+    async sweep(tenantIds) {
+      for (const tenantId of tenantIds) await removal.removeUnused(tenantId);
+    },
+    async stop() {
+      await repositories.close();
+      await mirrors.close();
+    },
+    startTenant: (tenantId) => repositories.resume(tenantId),
+    async closeTenant(tenantId) {
+      await Promise.all((await directory.ofTenant(tenantId)).map(({ record }) => repositories.end(record.id)));
+      await mirrors.stop((origin) => origin.tenantId === tenantId);
+    },
+  } satisfies Module & { folders: FolderAccess; repositories: GithubRepositories };
 }

@@ -1,28 +1,204 @@
+import { randomUUID } from "node:crypto";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { SessionCall } from "../../sessions/session-call.ts";
+import type { Repository, RepositoryPatch } from "../../../generated/gateway/types.ts";
+import { waitAtMost } from "../../../packages/async/timeout.ts";
+import { requirePermission } from "../../core/request/authorize.ts";
+import type { Call } from "../../core/request/call.ts";
+import { hashVersion } from "../../core/request/etag.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { listed, pageByKey, pageNewestFirst } from "../../core/request/paging.ts";
+import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../core/request/resource.ts";
+import { isoTime } from "../../core/util/iso-time.ts";
+import { GitError } from "../../sessions/git/git.ts";
+import { countUncommitted } from "./origins/folder-git.ts";
+import { isSameRepository } from "./origins/git-address.ts";
+import { branchesOf } from "./origins/mirror-git.ts";
+import type { MirrorRemoval } from "./origins/mirror-removal.ts";
+import type { MirrorStatus, Mirrors } from "./origins/mirrors.ts";
+import type { Origin } from "./origins/origin.ts";
+import type { Origins } from "./origins/origins.ts";
+import type { RepositoryFields, RepositoryStore } from "./origins/repository-store.ts";
+import { checkSettings, defaultName, type Registration } from "./registration.ts";
 
-export class RepositoriesOperations implements rest.RepositoriesOperations<SessionCall> {
-  async list(): Promise<never> {
-    throw new Error("SEAM");
+export interface RepositoriesOptions {
+  readonly store: RepositoryStore;
+  readonly registration: Registration;
+  readonly origins: Origins;
+  readonly mirrors: Mirrors;
+  readonly removal: Pick<MirrorRemoval, "removeUnused">;
+  readonly hasCredential: (tenantId: string, name: string) => Promise<boolean>;
+  /** Returns the time in Unix milliseconds. */
+  readonly now: () => number;
+}
+
+/** Time for which a request waits for a folder or server before it answers with what is known, in ms. */
+const WAIT_MS = 5000;
+/** Age up to which the branches of a server count as current, in ms. */
+const FRESH_MS = 1000;
+
+/** REST endpoints of repositories. */
+export class RepositoriesOperations implements rest.RepositoriesOperations<Call> {
+  readonly #options: RepositoriesOptions;
+
+  constructor(options: RepositoriesOptions) {
+    this.#options = options;
   }
 
-  async create(): Promise<never> {
-    throw new Error("SEAM");
+  async list(request: rest.RepositoriesListInput, { membership: { tenantId } }: Call) {
+    const { store, origins } = this.#options;
+    const page = await pageNewestFirst(request, (before, limit) => store.list(tenantId, before, limit));
+    return listed(page, async (repository) => toView(repository, await this.#statusOf(origins.of(tenantId, repository))));
   }
 
-  async read(): Promise<never> {
-    throw new Error("SEAM");
+  async create({ body }: rest.RepositoriesCreateInput, call: Call) {
+    const { store, registration, origins, now } = this.#options;
+    const { tenantId, userId: createdBy } = call.membership;
+    const { kind, credential = null, setupCommand = null, copyFiles = null } = body;
+    const location = await registration.locationOf(tenantId, body);
+    await this.#check(kind, body, call);
+    const settings = { name: body.name ?? defaultName(location), credential, setupCommand, copyFiles };
+    const repository = { id: randomUUID(), kind, location, ...settings, createdBy, createdAt: now(), version: 1 };
+    const status = { state: "mirroring", progress: 0 } as const;
+    const answer = created(`repositories/${repository.id}`, versionOf(repository, status), toView(repository, status));
+    await retryOnConflict(async () => {
+      const others = await store.all(tenantId);
+      const same = others.find((other) => (kind === "folder" ? other.location === location : isSameRepository(other, location)));
+      if (same !== undefined) throw new GatewayError("CONFLICT", `This location is registered already, as the repository ${same.id}.`);
+      if (others.length >= LIMITS.repositories) {
+        throw new GatewayError("CONFLICT", `The tenant has ${LIMITS.repositories} repositories already. Delete one first.`);
+      }
+      await store.insert(tenantId, repository, call.origin, call.keepAnswer(answer));
+    });
+    this.#mirrorInBackground(origins.of(tenantId, repository));
+    return answer;
   }
 
-  async update(): Promise<never> {
-    throw new Error("SEAM");
+  async read({ repositoryId }: rest.RepositoriesReadInput, call: Call) {
+    return this.#respondWith(await this.#find(repositoryId, call), call);
   }
 
-  async delete(): Promise<never> {
-    throw new Error("SEAM");
+  update({ repositoryId, body, ...preconditions }: rest.RepositoriesUpdateInput, call: Call) {
+    const { store, origins } = this.#options;
+    const { tenantId } = call.membership;
+    return retryOnConflict(async () => {
+      const old = await this.#find(repositoryId, call);
+      checkPreconditions(preconditions, old.version, "repository");
+      await this.#check(old.kind, body, call);
+      const { name = old.name, credential = old.credential, setupCommand = old.setupCommand, copyFiles = old.copyFiles } = body;
+      const settings = { name, credential, setupCommand, copyFiles };
+      await store.update(tenantId, old, settings, call.origin);
+      const repository = { ...old, ...settings, version: old.version + 1 };
+      if (body.credential !== undefined && old.kind !== "folder") this.#mirrorInBackground(origins.of(tenantId, repository));
+      return this.#respondWith(repository, call);
+    });
   }
 
-  async branches(): Promise<never> {
-    throw new Error("SEAM");
+  async delete({ repositoryId, ...preconditions }: rest.RepositoriesDeleteInput, call: Call) {
+    const { store, mirrors, removal } = this.#options;
+    const { tenantId } = call.membership;
+    await retryOnConflict(async () => {
+      const repository = await this.#find(repositoryId, call);
+      checkPreconditions(preconditions, repository.version, "repository");
+      await store.delete(tenantId, repository, call.origin);
+    });
+    await mirrors.stop(({ id }) => id === repositoryId);
+    await waitAtMost(removal.removeUnused(tenantId), WAIT_MS);
+    return { status: 204 } as const;
   }
+
+  async branches({ repositoryId, ...page }: rest.RepositoriesBranchesInput, { membership: { tenantId } }: Call) {
+    const { origins, mirrors } = this.#options;
+    const origin = await origins.ofRepository(tenantId, repositoryId);
+    // While the server cannot be reached, the mirror has the branches, and the repository's `message` the reason.
+    await waitAtMost(mirrors.refresh(origin, { maxAgeMs: origin.kind === "folder" ? 0 : FRESH_MS }).catch(ignore), WAIT_MS);
+    const { state, message = "Try again later." } = await mirrors.status(origin);
+    if (state !== "ready") throw new GatewayError("INVALID_STATE", `The repository is not mirrored yet. ${message}`);
+    return listed(
+      pageByKey(page, await branchesOf(origin.mirror), ({ name }) => name),
+      (branch) => branch,
+    );
+  }
+
+  async #find(id: string, { membership }: Call): Promise<RepositoryFields> {
+    return found(await this.#options.store.read(membership.tenantId, id), "repository");
+  }
+
+  /** @throws GatewayError INVALID_MESSAGE, FORBIDDEN, NOT_FOUND */
+  async #check(kind: Origin["kind"], body: RepositoryPatch, { membership }: Call): Promise<void> {
+    const { credential = null, setupCommand } = body;
+    checkSettings(kind, body);
+    if (setupCommand?.includes("\0")) throw invalidField("/setupCommand", "must not contain a null character");
+    if (credential === null) return;
+    // The caller chooses the server that receives the credential.
+    requirePermission(membership, "credential:manage");
+    if (await this.#options.hasCredential(membership.tenantId, credential)) return;
+    const details = [{ path: "/credential", message: "must be a credential of the tenant" }];
+    throw new GatewayError("NOT_FOUND", `The credential ${credential} does not exist. Store it first.`, { details });
+  }
+
+  async #respondWith(repository: RepositoryFields, { membership }: Call) {
+    const origin = this.#options.origins.of(membership.tenantId, repository);
+    const status = await (origin.kind === "folder" ? this.#statusOfFolder(origin) : this.#statusOf(origin));
+    return versioned(versionOf(repository, status), toView(repository, status));
+  }
+
+  /** Returns the state of a folder as it is now, rather than at the last refresh. */
+  async #statusOfFolder(origin: Origin): Promise<MirrorStatus & Pick<Repository, "uncommittedFiles">> {
+    const { origins, mirrors } = this.#options;
+    try {
+      await origins.checked(origin);
+    } catch (error) {
+      if (error instanceof GatewayError || error instanceof GitError) return { state: "failed", message: error.message };
+      throw error;
+    }
+    const isMirrored = (await mirrors.defaultBranch(origin)) !== null;
+    const [uncommittedFiles] = await Promise.all([
+      countUncommitted(origin.location, AbortSignal.timeout(WAIT_MS)).catch(() => null),
+      isMirrored && waitAtMost(mirrors.refresh(origin).catch(ignore), WAIT_MS),
+    ]);
+    return { ...(await this.#statusOf(origin)), ...(uncommittedFiles !== null && { uncommittedFiles }) };
+  }
+
+  /** Also continues a mirror that a restart has interrupted, or waits for the gateway that creates it. */
+  async #statusOf(origin: Origin): Promise<MirrorStatus> {
+    const { origins, mirrors } = this.#options;
+    const status = await mirrors.status(origin);
+    if (status.state !== "mirroring") return status;
+    try {
+      mirrors.ready(await origins.checked(origin)).catch(ignore);
+      return status;
+    } catch (error) {
+      if (error instanceof GatewayError || error instanceof GitError) return { state: "failed", message: error.message };
+      throw error;
+    }
+  }
+
+  /** A failure becomes the repository's `message`. */
+  #mirrorInBackground(origin: Origin): void {
+    this.#options.mirrors.refresh(origin).catch(ignore);
+  }
+}
+
+function ignore(): void {}
+
+/** The ETag includes the state, which changes by itself. */
+function versionOf({ version }: RepositoryFields, status: MirrorStatus): string {
+  return `${version}.${hashVersion(status)}`;
+}
+
+function toView(repository: RepositoryFields, status: MirrorStatus): Repository {
+  const { id, name, kind, location, credential, setupCommand, copyFiles, createdBy, createdAt } = repository;
+  return {
+    id,
+    name,
+    kind,
+    location,
+    ...(credential !== null && { credential }),
+    ...(setupCommand !== null && { setupCommand }),
+    ...(copyFiles !== null && { copyFiles: [...copyFiles] }),
+    ...status,
+    createdBy,
+    createdAt: isoTime(createdAt),
+  };
 }

@@ -16,16 +16,16 @@ import type { SessionKey } from "../../../sessions/owners/owner-calls.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
 import { sessionsUsingRepository } from "../../../sessions/session-store.ts";
-import { cloneUrl, gitEnvironment, gitHostOf, type Repository } from "./git-address.ts";
+import type { Repository } from "../../repositories/origins/git-address.ts";
+import { defaultBranchOf, isUsableBranch, type SessionBranches } from "../../repositories/origins/session-branches.ts";
 import type { GithubIntegration } from "./github-integration.ts";
 import { pullRequestOf } from "./github-views.ts";
 import { push } from "./push.ts";
 import { RepositoryClones, type RepositoryClonesOptions } from "./repository-clones.ts";
-import { defaultBranchOf, isUsableBranch, type SessionBranches } from "./session-branches.ts";
 
 export interface GithubRepositoriesOptions extends RepositoryClonesOptions {
   readonly github: Pick<GithubIntegration, "ask" | "access">;
-  readonly branches: Pick<SessionBranches, "has">;
+  readonly branches: SessionBranches;
   /** Calls `continueClone` on the gateway that owns a session. Absent if the gateway is alone. */
   readonly continueOnOwner?: (session: SessionKey) => Promise<unknown>;
 }
@@ -79,12 +79,11 @@ export class GithubRepositories implements SessionRepositories {
 
   /** Continues the clones that an earlier process has begun, and the access of agents that have outlived it. Never rejects. */
   async resume(tenantId: string): Promise<void> {
-    const { proxy, storage, continueOnOwner, log } = this.#options;
+    const { remotes, originOf, storage, continueOnOwner, log } = this.#options;
     try {
       for (const { id, repository } of await sessionsUsingRepository(storage, tenantId, LIVE_SESSION_STATUS)) {
-        const { state, ...name } = repository;
-        if (state !== "cloning") {
-          if (proxy.serves(tenantId, id)) await proxy.open(tenantId, id, name);
+        if (repository.state !== "cloning") {
+          if (remotes.serves(tenantId, id)) await remotes.forSession(await originOf(tenantId, repository), id, null);
         } else if (continueOnOwner === undefined) this.begin(tenantId, id);
         else
           continueOnOwner({ tenantId, sessionId: id }).catch((error: unknown) =>
@@ -98,7 +97,7 @@ export class GithubRepositories implements SessionRepositories {
 
   /** Gives an agent that starts access to the repository of its session, once that is in the workspace. */
   async provide({ tenantId, session, filesPlaced, signal }: StartingSession): Promise<Partial<AgentProvisions>> {
-    const { github, proxy } = this.#options;
+    const { remotes, originOf } = this.#options;
     if (session.repository === null) return {};
     if (session.repository.state !== "ready") {
       const late = () => unavailable("The agent did not start in time: its repository is still being cloned.");
@@ -107,9 +106,8 @@ export class GithubRepositories implements SessionRepositories {
       await filesPlaced("");
     }
     try {
-      const { url, key, listener } = await proxy.open(tenantId, session.id, session.repository);
-      const environment = gitEnvironment(url, gitHostOf(await github.access(tenantId)), session.repository);
-      return { environment, secrets: [key], gitProxy: listener };
+      const { url: _, ...provisions } = await remotes.forSession(await originOf(tenantId, session.repository), session.id, null);
+      return provisions;
     } catch (error) {
       // Agents can work on without GitHub.
       if (error instanceof GatewayError) return {};
@@ -147,8 +145,10 @@ export class GithubRepositories implements SessionRepositories {
     if (base === head) throw invalidField("/base", "must not be the branch of the session");
     const source = { tenantId, sessionId: session.id, agentType: session.agentType, repository: { owner, name }, commit, signal };
     const isCandidate = branch !== undefined && branch !== ref && branch !== base && isUsableBranch(branch);
-    if (isCandidate && (await this.#push(source, branch, !(await this.#isOwnBranch(source, branch))))) head = branch;
-    else await this.#push(source, head, false);
+    if (isCandidate && (await this.#push(source, branch, !(await this.#isOwnBranch(source, branch))))) {
+      head = branch;
+      await this.#options.branches.add(session.id, [branch]);
+    } else await this.#push(source, head, false);
     const { github } = this.#options;
     return pullRequestOf(
       await github.ask(tenantId, (octokit) =>
@@ -160,7 +160,7 @@ export class GithubRepositories implements SessionRepositories {
   /** Stops all clones. They continue after the next start. */
   async close(): Promise<void> {
     await this.#clones.close();
-    await this.#options.proxy.close();
+    await this.#options.remotes.close();
   }
 
   /** Whether a session has created a branch. The first branch of an empty repository becomes its default, and belongs to everybody. */
@@ -175,17 +175,15 @@ export class GithubRepositories implements SessionRepositories {
 
   /** Pushes through the proxy. See `push`. */
   async #push({ tenantId, sessionId, repository, commit, signal }: PushSource, branch: string, onlyNew: boolean): Promise<boolean> {
-    const { github, proxy, sandboxes } = this.#options;
-    const host = gitHostOf(await github.access(tenantId));
-    const { url: proxyUrl, listener } = await proxy.open(tenantId, sessionId, repository);
-    const [url, environment] = [cloneUrl(host, repository), gitEnvironment(proxyUrl, host, repository)];
+    const { remotes, originOf, sandboxes, recordOf } = this.#options;
+    const origin = await originOf(tenantId, { ...repository, ref: branch, state: "ready" });
+    const record = await recordOf(tenantId, sessionId);
     try {
-      return await sandboxes.use(tenantId, await this.#options.recordOf(tenantId, sessionId), { gitProxy: listener }, (place) =>
-        push(place, { url, environment, commit, branch, onlyNew, signal }),
+      return await remotes.forGateway(origin, ({ url, environment, gitProxy }) =>
+        sandboxes.use(tenantId, record, { gitProxy }, (place) => push(place, { url, environment, commit, branch, onlyNew, signal })),
       );
     } catch (error) {
       if (error instanceof GitError) throw new GatewayError("INVALID_STATE", error.message);
-      if (error instanceof GatewayError) throw new GatewayError(error.code, error.message.replaceAll(proxyUrl, host));
       throw error;
     }
   }

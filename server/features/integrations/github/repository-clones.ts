@@ -13,13 +13,12 @@ import { GitError } from "../../../sessions/git/git.ts";
 import type { GitSandboxes } from "../../../sessions/git/git-sandboxes.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { clone } from "./clone.ts";
-import { cloneUrl, gitEnvironment, gitHostOf } from "./git-address.ts";
-import type { GitProxy } from "./git-proxy.ts";
-import type { GithubIntegration } from "./github-integration.ts";
+import type { Origin } from "../../repositories/origins/origin.ts";
+import type { Remotes } from "../../repositories/origins/remotes.ts";
 
 export interface RepositoryClonesOptions {
-  readonly github: Pick<GithubIntegration, "access">;
-  readonly proxy: GitProxy;
+  readonly remotes: Remotes;
+  readonly originOf: (tenantId: string, repository: SessionRepository) => Promise<Origin>;
   readonly sandboxes: Pick<GitSandboxes, "use">;
   readonly storage: Storage;
   /** Returns the record of a session. @throws GatewayError SESSION_NOT_FOUND */
@@ -60,7 +59,7 @@ export class RepositoryClones {
 
   /** Stops the clone of a session, and ends its access to the repository. */
   async end(sessionId: string): Promise<void> {
-    this.#options.proxy.end(sessionId);
+    this.#options.remotes.end(sessionId);
     const running = this.#running.get(sessionId);
     running?.stop.abort();
     await running?.done;
@@ -133,18 +132,16 @@ export class RepositoryClones {
     signal: AbortSignal,
     onProgress: (percent: number) => void,
   ): Promise<void> {
-    const { github, proxy, sandboxes, storage } = this.#options;
+    const { remotes, originOf, sandboxes, storage } = this.#options;
     if ((await statWorkspaceEntry(storage.layout.workspace(session.id), ".git")) !== null) return;
-    const host = gitHostOf(await github.access(tenantId));
     const author = await this.#authorOf(tenantId, session.createdBy);
-    const { url: proxyUrl, listener } = await proxy.open(tenantId, session.id, repository);
-    try {
-      await sandboxes.use(tenantId, session, { gitProxy: listener }, async ({ sandbox, workspace, scratch }) => {
+    await remotes.forGateway(await originOf(tenantId, repository), async ({ url, environment, gitProxy }) => {
+      await sandboxes.use(tenantId, session, { gitProxy }, async ({ sandbox, workspace, scratch }) => {
         const folder = join(scratch, "clone");
         await clone({
           sandbox,
-          url: cloneUrl(host, repository),
-          environment: gitEnvironment(proxyUrl, host, repository),
+          url,
+          environment,
           ref: repository.ref,
           author,
           folder,
@@ -157,10 +154,7 @@ export class RepositoryClones {
         await sandbox.close();
         await place(folder, workspace);
       });
-    } catch (error) {
-      if (error instanceof GitError) throw new GitError(error.message.replaceAll(proxyUrl, host));
-      throw error;
-    }
+    });
   }
 
   /** Returns the address by which the commits of a session name its creator. */

@@ -3,6 +3,10 @@ import type { NewRepository } from "../../../../generated/gateway/types.ts";
 /** The folder or server that a repository comes from: a registered repository, or one of the tenant's GitHub integration. */
 export interface Origin {
   readonly tenantId: string;
+  /** ID of the registered repository; null for one of the GitHub integration. */
+  readonly id: string | null;
+  /** Name for messages. */
+  readonly name: string;
   readonly kind: NewRepository["kind"];
   /** Real path of the folder, or URL of the repository without credentials. */
   readonly location: string;

@@ -143,6 +143,9 @@ AGENT_OUTPUT_RATE: Final = 16777216
 AGENT_LINE_BYTES: Final = 16777216
 """Maximum length of a line that an agent writes to its standard output. In bytes."""
 
+REPOSITORIES: Final = 200
+"""Maximum number of registered repositories of a tenant. In repositories."""
+
 CLONE_TIMEOUT: Final = 300000
 """Time for cloning the repository of a session. In ms."""
 

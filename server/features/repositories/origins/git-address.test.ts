@@ -21,7 +21,7 @@ test.each([
   ["https://github.com/globex/website", "https://github.com/globex/website"],
   ["https://example.com/acme/website", "https://example.com/acme/website"],
 ])("git finds %s at %s", async (url, expected) => {
-  const environment = gitEnvironment(PROXY, "https://github.com", { owner: "acme", name: "website" });
+  const environment = gitEnvironment(PROXY, "https://github.com/acme/website.git");
   const { stdout } = await promisify(execFile)("git", ["ls-remote", "--get-url", url], { env: { ...process.env, ...environment } });
   expect(stdout.trim()).toBe(expected);
 });

@@ -1,0 +1,83 @@
+import { lstat, readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
+import { GitError } from "../../../sessions/git/git.ts";
+
+export interface DownloadLimits {
+  readonly maxBytes: number;
+  readonly timeoutMs: number;
+  readonly signal: AbortSignal;
+}
+
+/** Steps of a fetch, with the progress in percent at which each begins and its share. */
+const STEPS: readonly [name: RegExp, from: number, share: number][] = [
+  [/^Receiving objects:\s+(\d+)%/, 0, 80],
+  [/^Resolving deltas:\s+(\d+)%/, 80, 20],
+];
+const MEASURE_MS = 1000;
+
+/**
+ * Runs work that fetches from a repository, and aborts it at a limit.
+ *
+ * @param folder the folder whose size is limited; null if the work stores nothing
+ * @throws GitError
+ */
+export async function limitedDownload<Result>(
+  { maxBytes, timeoutMs, signal }: DownloadLimits,
+  folder: string | null,
+  work: (signal: AbortSignal) => Promise<Result>,
+): Promise<Result> {
+  const limit = AbortSignal.timeout(timeoutMs);
+  const tooLarge = new AbortController();
+  const measured = new AbortController();
+  const measuring = folder === null ? null : watchSize(folder, maxBytes, tooLarge, measured.signal).catch(() => undefined);
+  try {
+    const result = await work(AbortSignal.any([signal, limit, tooLarge.signal]));
+    if (folder !== null && (await isLarger(folder, maxBytes))) tooLarge.abort();
+    tooLarge.signal.throwIfAborted();
+    return result;
+  } catch (error) {
+    if (signal.aborted) throw new GitError("Fetching the repository was cancelled.");
+    if (limit.aborted) throw new GitError(`Fetching the repository took longer than ${timeoutMs / 60_000} minutes.`);
+    if (tooLarge.signal.aborted) throw new GitError(`The repository is larger than ${Math.floor(maxBytes / 1024 ** 2)} MiB.`);
+    throw error;
+  } finally {
+    measured.abort();
+    await measuring;
+  }
+}
+
+/** Returns the progress of the whole fetch; null for other lines. */
+export function percentOf(line: string): number | null {
+  for (const [name, from, share] of STEPS) {
+    const percent = name.exec(line)?.[1];
+    if (percent !== undefined) return from + Math.floor((Number(percent) * share) / 100);
+  }
+  return null;
+}
+
+/** Aborts when a folder has grown too large. */
+async function watchSize(folder: string, maxBytes: number, tooLarge: AbortController, stop: AbortSignal): Promise<void> {
+  for (let pause = MEASURE_MS; !stop.aborted; ) {
+    await delay(pause, undefined, { signal: stop }).catch(() => undefined);
+    const begun = performance.now();
+    if (!stop.aborted && (await isLarger(folder, maxBytes))) return tooLarge.abort();
+    // Measuring a folder with many files takes at most a tenth of the time.
+    pause = Math.max(MEASURE_MS, 9 * (performance.now() - begun));
+  }
+}
+
+async function isLarger(root: string, maxBytes: number): Promise<boolean> {
+  let bytes = 0;
+  const folders = [root];
+  for (let folder = folders.pop(); folder !== undefined; folder = folders.pop()) {
+    for (const entry of (await readdir(folder, { withFileTypes: true }).catch(nullIfMissing)) ?? []) {
+      const path = join(folder, entry.name);
+      if (entry.isDirectory()) folders.push(path);
+      else bytes += (await lstat(path).catch(nullIfMissing))?.size ?? 0;
+      if (bytes > maxBytes) return true;
+    }
+  }
+  return false;
+}

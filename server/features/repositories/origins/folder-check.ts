@@ -1,0 +1,59 @@
+import { join } from "node:path";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { readIfExists } from "../../../core/util/missing-files.ts";
+import { Git, gitFailure } from "../../../sessions/git/git.ts";
+import type { FolderAccess } from "../folders/folder-access.ts";
+
+const FACTS = ["--is-shallow-repository", "--show-object-format", "--is-inside-work-tree", "--git-dir", "--git-common-dir"];
+
+/**
+ * Checks that a tenant may use a folder, and that it is the top of a repository that can be mirrored. Returns its real path.
+ *
+ * @throws GatewayError FORBIDDEN, NOT_FOUND; INVALID_STATE with the cause if the repository is unsuitable
+ */
+export async function checkRepositoryFolder(access: Pick<FolderAccess, "check">, tenantId: string, given: string): Promise<string> {
+  const folder = await access.check(tenantId, given);
+  if (folder.includes("\n")) throw unsuitable("The path of the folder contains a line break. Rename the folder.");
+  const git = Git.outside(folder);
+  // In a bare repository, git prints the other facts and then fails for the last one.
+  const [{ output, lines }, promisors] = await Promise.all([
+    git.run(["rev-parse", "--path-format=absolute", ...FACTS, "--show-toplevel"]),
+    git.run(["config", "--get-regexp", "^(extensions\\.partialclone|remote\\..*\\.promisor)$"]),
+  ]);
+  const [isShallow, format, hasFiles, gitDir = "", commonDir = "", top] = output.toString().split("\n");
+  if (commonDir === "") throw unsuitable(causeOf(lines));
+  if ((hasFiles === "true" ? top : gitDir) !== folder || (top !== "" && top !== folder)) {
+    throw unsuitable("The folder is not the top folder of its repository. Register the folder that git rev-parse --show-toplevel prints.");
+  }
+  if (format !== "sha1") throw unsuitable("The repository uses SHA-256, and the gateway supports only SHA-1.");
+  if (isShallow === "true") throw unsuitable("The repository is a shallow clone. Run git fetch --unshallow in it.");
+  if (promisors.exitCode === 0) throw unsuitable("The repository is a partial clone, which lacks objects. Clone it without --filter.");
+  // A worktree, a link or borrowed objects must not lead to a repository that the tenant could not register.
+  const checkPart = (path: string) =>
+    access.check(tenantId, path).catch((error: unknown) => {
+      if (!(error instanceof GatewayError)) throw error;
+      throw new GatewayError("FORBIDDEN", "The repository keeps data in a folder that does not exist, or that the tenant may not use.");
+    });
+  for (const path of new Set([gitDir, commonDir])) await checkPart(path);
+  const stores = new Set([await checkPart(join(commonDir, "objects"))]);
+  for (const store of stores) {
+    const alternates = (await readIfExists(join(store, "info", "alternates")))?.split("\n") ?? [];
+    for (const path of alternates.filter((line) => line !== "" && !line.startsWith("#"))) {
+      stores.add(await checkPart(path.startsWith("/") ? path : `${store}/${path}`));
+    }
+  }
+  return folder;
+}
+
+function causeOf(lines: readonly string[]): string {
+  const text = lines.join("\n");
+  if (/dubious ownership|unsafe repository/.test(text)) {
+    return "The repository belongs to another user than the gateway's, so git does not trust it. Change its owner, or register its URL.";
+  }
+  if (text.includes("not a git repository")) return "The folder is not a git repository. Run git init in it.";
+  return gitFailure("Git cannot read the folder.", lines);
+}
+
+function unsuitable(message: string): GatewayError {
+  return new GatewayError("INVALID_STATE", message);
+}

@@ -1,0 +1,63 @@
+import { homedir } from "node:os";
+import { join } from "node:path";
+import { type Command, ProcessGroup } from "../../../agents/process/process-group.ts";
+import { Git } from "../../../sessions/git/git.ts";
+
+type Setting = readonly [key: string, value: string];
+
+/** Settings by which git neither runs programs that a folder names nor maintains its `.git`. */
+const PASSIVE: readonly Setting[] = [
+  ["core.hooksPath", "/dev/null"],
+  ["core.fsmonitor", "false"],
+  ["core.alternateRefsCommand", "true"],
+  ["core.splitIndex", "false"],
+  ["core.untrackedCache", "false"],
+  ["gc.auto", "0"],
+  ["maintenance.auto", "false"],
+  ["submodule.recurse", "false"],
+  ["fetch.recurseSubmodules", "false"],
+  ["diff.ignoreSubmodules", "dirty"],
+  ["log.showSignature", "false"],
+  ["merge.verifySignatures", "false"],
+];
+
+/**
+ * Returns git on a user's folder. It runs none of the folder's hooks, filters and monitors, and commands that only read leave it unchanged.
+ * It ignores the files that the user's own git ignores. Settings given with `-c` take precedence.
+ */
+export function folderGit(folder: string): Git {
+  let settings: Promise<Setting[]> | undefined;
+  const start = async (command: Command) => {
+    settings ??= settingsOf(folder);
+    const env = { ...command.env };
+    let count = Number(env["GIT_CONFIG_COUNT"] ?? 0);
+    for (const [key, value] of await settings) {
+      env[`GIT_CONFIG_KEY_${count}`] = key;
+      env[`GIT_CONFIG_VALUE_${count++}`] = value;
+    }
+    return ProcessGroup.start({ ...command, env: { ...env, GIT_CONFIG_COUNT: String(count) } });
+  };
+  return new Git({ start }, folder, { GIT_NO_LAZY_FETCH: "1" });
+}
+
+/** Counts the files of a folder that differ from its HEAD or are untracked; null if it has no working files. */
+export async function countUncommitted(folder: string, signal: AbortSignal): Promise<number | null> {
+  const args = ["status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--ignore-submodules=dirty"];
+  const { exitCode, output } = await folderGit(folder).run(args, { signal });
+  // A file that was removed only from the index is listed twice.
+  const paths = output.toString("latin1").split("\0").slice(0, -1);
+  return exitCode === 0 ? new Set(paths.map((entry) => entry.slice(3))).size : null;
+}
+
+async function settingsOf(folder: string): Promise<Setting[]> {
+  const git = Git.outside(folder, { GIT_CONFIG_GLOBAL: join(homedir(), ".gitconfig") });
+  const { output } = await git.run(["config", "-z", "--get-regexp", "^(filter\\..*|core\\.(excludesfile|autocrlf))$"]);
+  const found = output.toString().split("\0").slice(0, -1);
+  return [
+    ...PASSIVE,
+    ...found.map((entry): Setting => {
+      const [key = "", value = "true"] = entry.split("\n");
+      return [key, key.startsWith("filter.") ? "" : value];
+    }),
+  ];
+}

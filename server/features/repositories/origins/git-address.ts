@@ -1,0 +1,83 @@
+import { invalidField } from "../../../core/request/gateway-error.ts";
+import { configVariables } from "../../../sessions/git/git.ts";
+import type { GithubAccess } from "../../integrations/github/github-client.ts";
+import type { Origin } from "./origin.ts";
+
+/** A repository at GitHub. */
+export interface Repository {
+  readonly owner: string;
+  readonly name: string;
+}
+
+const SSH = /^(?:(?:git\+)?ssh:\/\/(?:[^@/]+@)?([\w.-]+)(?::\d+)?\/|[\w.-]+@([\w.-]+):\/?)([\w./~-]+)$/;
+/** Numbers of the parts of a repository's path. GitLab has sub-groups, and servers other than GitHub may be below a path. */
+const PATH_PARTS = { git: [1, Infinity], github: [2, 2], gitlab: [2, Infinity], gitea: [2, Infinity] } as const;
+
+/** Returns the URL at which the repositories of an API are, without a trailing slash. Pure. */
+export function gitHostOf({ apiUrl }: Pick<GithubAccess, "apiUrl">): string {
+  // Installations of one's own have the API in a folder, those that GitHub runs have it on its own host.
+  return apiUrl.endsWith("/api/v3") ? apiUrl.slice(0, -"/api/v3".length) : apiUrl.replace("://api.", "://");
+}
+
+/** URL of a repository, as people know it. */
+export function cloneUrl(host: string, { owner, name }: Repository): string {
+  return `${host}/${owner}/${name}.git`;
+}
+
+/** Returns the URL of a repository as it is stored. Pure. @throws GatewayError INVALID_MESSAGE, which never repeats a password */
+export function serverLocation(kind: Exclude<Origin["kind"], "folder">, given: string): string {
+  const invalid = (rule: string, remedy: string) => invalidField("/location", rule, `The location ${rule}. ${remedy}`);
+  const [, sshHost, scpHost, sshPath] = SSH.exec(given.trim()) ?? [];
+  if (sshPath !== undefined) {
+    throw invalid(
+      "must be an HTTPS URL, not one for SSH",
+      `Use https://${sshHost ?? scpHost}/${sshPath}, with a credential if it is private.`,
+    );
+  }
+  const url = URL.parse(given);
+  if (url === null || !/^https?:$/.test(url.protocol)) throw invalid("must be an HTTPS URL", "For a path, use the kind folder.");
+  if (url.username !== "" || url.password !== "") throw invalid("must not contain a user name or password", "Store them as a credential.");
+  const parts = url.pathname.split("/").filter((part) => part !== "");
+  const [min, max] = PATH_PARTS[kind];
+  if (url.search !== "" || url.hash !== "" || parts.length < min || parts.length > max || parts.includes("-")) {
+    throw invalid("must be the URL of a repository", "Use the one that you would give to git clone.");
+  }
+  return `${url.origin}/${parts.join("/")}`;
+}
+
+/** Whether two URLs lead to one repository. The known services ignore case. Pure. */
+export function isSameRepository({ kind, location }: Pick<Origin, "kind" | "location">, url: string): boolean {
+  const [one, other] = [withoutEnding(location), withoutEnding(url)];
+  return kind === "git" || kind === "folder" ? one === other : one.toLowerCase() === other.toLowerCase();
+}
+
+/** Returns the header by which git logs in. GitHub requires this user name for the tokens of apps; the others accept any. Pure. */
+export function basicAuthorization(kind: Origin["kind"], token: string): string {
+  const login = token.includes(":") ? token : `${kind === "github" ? "x-access-token" : "oauth2"}:${token}`;
+  return `Basic ${Buffer.from(login).toString("base64")}`;
+}
+
+/**
+ * Returns environment variables by which git sends requests to the gateway's proxy, whatever form their URL has. Other repositories are
+ * reached as usual. Pure.
+ *
+ * @param proxyUrl URL of the proxy with a key
+ * @param location URL of a repository, or of a server for all of its repositories
+ */
+export function gitEnvironment(proxyUrl: string, location: string): Record<string, string> {
+  const { origin, hostname, pathname } = new URL(withoutEnding(location));
+  const aliases = [`${origin}/`, `git@${hostname}:`, `ssh://git@${hostname}/`].map((start) => start + pathname.slice(1));
+  const settings = [
+    ...aliases.map((alias) => [`url.${proxyUrl}${pathname}.insteadOf`, alias]),
+    // The proxy is on this machine, whatever proxy the environment names for others.
+    [`http.${new URL(proxyUrl).origin}/.proxy`, ""],
+    // Git LFS would find out that the proxy has no locks, and store that in the repository together with the key.
+    ["lfs.locksverify", "false"],
+  ] as const;
+  // Fail instead of asking for a password that nobody can enter.
+  return { ...configVariables(settings), GIT_TERMINAL_PROMPT: "0" };
+}
+
+export function withoutEnding(location: string): string {
+  return location.replace(/\.git$/, "");
+}

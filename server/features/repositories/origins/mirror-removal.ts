@@ -1,0 +1,60 @@
+import { randomUUID } from "node:crypto";
+import { rename } from "node:fs/promises";
+import { basename, join } from "node:path";
+import type { Logger } from "../../../core/observability/logger.ts";
+import { removeTree } from "../../../core/storage/remove-tree.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import { namesIn, nullIfAbsent } from "../../../core/util/missing-files.ts";
+import type { Queue } from "../../../core/util/serial-queue.ts";
+import { baseOf } from "../../../sessions/git/session-base.ts";
+import { originsOfSessions } from "../../../sessions/session-store.ts";
+import { mirrorKey } from "./mirrors.ts";
+import type { RepositoryStore } from "./repository-store.ts";
+
+export interface MirrorRemovalOptions {
+  readonly storage: Storage;
+  readonly store: Pick<RepositoryStore, "all">;
+  /** The queue of `Mirrors`. */
+  readonly queue: Queue;
+  readonly log: Logger;
+}
+
+/** Removes the mirrors that neither a registered repository nor a session has. */
+export class MirrorRemoval {
+  readonly #options: MirrorRemovalOptions;
+
+  constructor(options: MirrorRemovalOptions) {
+    this.#options = options;
+  }
+
+  /** Never rejects. */
+  async removeUnused(tenantId: string): Promise<void> {
+    const { storage, queue, log } = this.#options;
+    const folder = storage.layout.mirrors(tenantId);
+    try {
+      const entries = await namesIn(folder);
+      const used = entries.length === 0 ? new Set() : await this.#usedNames(tenantId);
+      for (const entry of entries) {
+        // An incomplete mirror has a suffix.
+        const [name = ""] = entry.split(".");
+        if (used.has(name)) continue;
+        await queue.run(mirrorKey({ tenantId, mirror: name }), async () => {
+          if ((await this.#usedNames(tenantId)).has(name)) return;
+          // A gateway that is killed must not leave a part of a mirror under its name.
+          const moved = join(folder, `${name}.${randomUUID()}`);
+          await rename(join(folder, entry), moved).catch(nullIfAbsent);
+          await removeTree(moved);
+        });
+      }
+    } catch (error) {
+      log.warn({ tenantId, error }, "removing mirrors failed");
+    }
+  }
+
+  async #usedNames(tenantId: string): Promise<Set<string>> {
+    const { storage, store } = this.#options;
+    const [repositories, sessions] = await Promise.all([store.all(tenantId), originsOfSessions(storage, tenantId)]);
+    const borrowed = sessions.map((session) => basename(baseOf(storage.layout, tenantId, session)?.mirror ?? ""));
+    return new Set([...repositories.map(({ id }) => id), ...borrowed]);
+  }
+}

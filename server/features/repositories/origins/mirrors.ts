@@ -1,0 +1,193 @@
+import { basename } from "node:path";
+import { type BulkheadPolicy, bulkhead } from "cockatiel";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { Repository } from "../../../../generated/gateway/types.ts";
+import { untilAborted } from "../../../../packages/async/timeout.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { CoalescedTask } from "../../../core/util/coalesced-task.ts";
+import type { Queue } from "../../../core/util/serial-queue.ts";
+import { Git, GitError } from "../../../sessions/git/git.ts";
+import { createMirror, headOf, updateMirror } from "./mirror-git.ts";
+import type { Origin } from "./origin.ts";
+import type { Remotes } from "./remotes.ts";
+
+export interface MirrorsOptions {
+  readonly remotes: Pick<Remotes, "forGateway">;
+  /** Orders the writers of a mirror on all gateways. */
+  readonly queue: Queue;
+  readonly log: Logger;
+  /** By default `cloneBytes`. */
+  readonly maxBytes?: number;
+}
+
+export interface MirrorCall {
+  /** Ends the wait with the signal's reason. The work continues for others. */
+  readonly signal?: AbortSignal | undefined;
+  /** Called with the progress in percent. */
+  readonly onProgress?: ((percent: number) => void) | undefined;
+}
+
+export type MirrorStatus = Pick<Repository, "state" | "progress" | "message" | "defaultBranch">;
+
+/** The work of this gateway on one mirror. */
+interface Entry {
+  /** As the latest caller has given it. */
+  origin: Origin;
+  readonly task: CoalescedTask;
+  readonly stop: AbortController;
+  readonly listeners: Set<(percent: number) => void>;
+  /** The run that was requested last, until it has ended. */
+  pending: Promise<void> | null;
+  progress: number;
+  /** Reason why the last run has failed. */
+  failure: string | null;
+  /** Start of the last successful run, by `performance.now`. */
+  refreshedAt: number;
+}
+
+/** Maximum number of mirrors of a tenant that are created at a time. */
+const CREATIONS_AT_ONCE = 4;
+
+/** Creates and updates the mirrors of origins. A mirror never loses an object, because sessions borrow them. */
+export class Mirrors {
+  readonly #options: MirrorsOptions;
+  /** By path. */
+  readonly #entries = new Map<string, Entry>();
+  /** By tenant, so that a slow server delays nobody else. */
+  readonly #creations = new Map<string, BulkheadPolicy>();
+  #isClosed = false;
+
+  constructor(options: MirrorsOptions) {
+    this.#options = options;
+  }
+
+  /** Resolves when the mirror exists. @throws GitError */
+  async ready(origin: Origin, call: MirrorCall = {}): Promise<void> {
+    if ((await headOf(origin.mirror)) !== null) return;
+    const entry = this.#entryOf(origin);
+    await this.#wait(entry, entry.pending ?? this.#run(entry), call);
+  }
+
+  /** Resolves when the mirror has what the origin had `maxAgeMs` before the call, by default 0. Creates it if necessary. @throws GitError */
+  async refresh(origin: Origin, { maxAgeMs = 0, ...call }: MirrorCall & { readonly maxAgeMs?: number | undefined } = {}): Promise<void> {
+    const entry = this.#entryOf(origin);
+    if (performance.now() - entry.refreshedAt < maxAgeMs && (await headOf(origin.mirror)) !== null) return;
+    await this.#wait(entry, this.#run(entry), call);
+  }
+
+  /** Returns the default branch as of the last refresh, for a folder the one that is checked out; null if there is no mirror yet. */
+  defaultBranch({ mirror }: Origin): Promise<string | null> {
+    return headOf(mirror);
+  }
+
+  /** Returns git for reading a mirror that exists. */
+  git({ mirror }: Origin): Git {
+    return Git.outside(mirror);
+  }
+
+  /** Returns the state of a mirror. `message` of one that is ready says why it could not be refreshed. */
+  async status(origin: Origin): Promise<MirrorStatus> {
+    const defaultBranch = await headOf(origin.mirror);
+    const { failure = null, pending = null, progress = 0 } = this.#entries.get(origin.mirror) ?? {};
+    if (defaultBranch !== null) return { state: "ready", defaultBranch, ...(failure !== null && { message: failure }) };
+    return failure === null || pending !== null ? { state: "mirroring", progress } : { state: "failed", message: failure };
+  }
+
+  /** Stops this gateway's work on the mirrors that a function selects, and forgets their state. */
+  async stop(isSelected: (origin: Origin) => boolean): Promise<void> {
+    const entries = [...this.#entries.values()].filter(({ origin }) => isSelected(origin));
+    for (const { origin, stop } of entries) {
+      stop.abort();
+      this.#entries.delete(origin.mirror);
+    }
+    await Promise.allSettled(entries.map(({ task }) => task.settled()));
+  }
+
+  /** Stops all work, and begins no more. */
+  close(): Promise<void> {
+    this.#isClosed = true;
+    return this.stop(() => true);
+  }
+
+  #entryOf(origin: Origin): Entry {
+    const entry: Entry = this.#entries.get(origin.mirror) ?? {
+      origin,
+      task: new CoalescedTask(() => this.#update(entry)),
+      stop: new AbortController(),
+      listeners: new Set(),
+      pending: null,
+      progress: 0,
+      failure: null,
+      refreshedAt: Number.NEGATIVE_INFINITY,
+    };
+    if (this.#isClosed) entry.stop.abort();
+    entry.origin = origin;
+    this.#entries.set(origin.mirror, entry);
+    return entry;
+  }
+
+  #run(entry: Entry): Promise<void> {
+    const run = entry.task.run();
+    entry.pending = run;
+    const ended = () => {
+      if (entry.pending === run) entry.pending = null;
+    };
+    run.then(ended, ended);
+    return run;
+  }
+
+  async #wait({ listeners }: Entry, run: Promise<void>, { signal, onProgress }: MirrorCall): Promise<void> {
+    const listener = (percent: number) => onProgress?.(percent);
+    listeners.add(listener);
+    try {
+      await (signal === undefined ? run : untilAborted(run, signal));
+    } finally {
+      listeners.delete(listener);
+    }
+  }
+
+  async #update(entry: Entry): Promise<void> {
+    const { remotes, queue, log, maxBytes = LIMITS.cloneBytes } = this.#options;
+    const { origin, stop } = entry;
+    const { tenantId, mirror } = origin;
+    const startedAt = performance.now();
+    entry.progress = 0;
+    const onProgress = (percent: number) => {
+      if (percent <= entry.progress) return;
+      entry.progress = percent;
+      for (const listener of entry.listeners) listener(percent);
+    };
+    const write = () =>
+      queue.run(mirrorKey(origin), () =>
+        remotes.forGateway(origin, async (remote) => {
+          stop.signal.throwIfAborted();
+          const work = { origin, remote, onProgress, maxBytes, timeoutMs: LIMITS.cloneTimeout, signal: stop.signal };
+          await ((await headOf(mirror)) === null ? createMirror(work) : updateMirror(work));
+        }),
+      );
+    try {
+      stop.signal.throwIfAborted();
+      await ((await headOf(mirror)) === null ? this.#creationsOf(tenantId).execute(write, stop.signal) : write());
+      entry.failure = null;
+      entry.refreshedAt = startedAt;
+    } catch (error) {
+      if (stop.signal.aborted) throw new GitError("Fetching the repository was cancelled.");
+      const isSafe = error instanceof GitError || error instanceof GatewayError;
+      if (!isSafe) log.warn({ tenantId, error }, "mirroring a repository failed");
+      entry.failure = isSafe ? error.message : "The repository could not be mirrored. The gateway's log has the reason.";
+      throw new GitError(entry.failure);
+    }
+  }
+
+  #creationsOf(tenantId: string): BulkheadPolicy {
+    const creations = this.#creations.get(tenantId) ?? bulkhead(CREATIONS_AT_ONCE, Number.POSITIVE_INFINITY);
+    this.#creations.set(tenantId, creations);
+    return creations;
+  }
+}
+
+/** Returns the key of a mirror in `MirrorsOptions.queue`. Gateways may mount the shared folder at different paths. */
+export function mirrorKey({ tenantId, mirror }: Pick<Origin, "tenantId" | "mirror">): string {
+  return `${tenantId}/${basename(mirror)}`;
+}

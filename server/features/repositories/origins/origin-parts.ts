@@ -1,0 +1,40 @@
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
+import type { SessionParts } from "../../../sessions/session-parts.ts";
+import type { Integrations } from "../../integrations/integrations-module.ts";
+import { FolderAccess } from "../folders/folder-access.ts";
+import { GitProxy } from "./git-proxy.ts";
+import { MirrorRemoval } from "./mirror-removal.ts";
+import { Mirrors } from "./mirrors.ts";
+import { Origins, type OriginsOptions } from "./origins.ts";
+import { Remotes } from "./remotes.ts";
+import { RepositoryStore } from "./repository-store.ts";
+import { SessionBranches } from "./session-branches.ts";
+
+/** Creates the services that find, reach and mirror origins. */
+export function createOriginParts(
+  { storage, gateways, config, log }: ModuleContext,
+  { directory }: SessionParts,
+  { github, service }: Integrations,
+  credential: OriginsOptions["credential"],
+) {
+  const { layout } = storage;
+  const { devMode, repositoryRoots, dataDir } = config;
+  const store = new RepositoryStore(storage);
+  const folders = new FolderAccess({ devMode, repositoryRoots, dataFolders: [dataDir, layout.files], isCluster: gateways.isCluster });
+  const onGithubRejection = (tenantId: string) =>
+    void service.failed(tenantId, github.name, "GitHub has rejected the token for a repository.");
+  const origins = new Origins({ layout, store, folders, github, credential, onGithubRejection });
+  const branches = new SessionBranches(layout);
+  const remotes: Remotes = new Remotes({
+    proxy: new GitProxy(layout.gitProxy),
+    open: restrictedRequest(config.integrationNetworks),
+    origins,
+    branches,
+    refresh: (origin) => mirrors.refresh(origin),
+    owns: (tenantId, sessionId) => !gateways.isCluster || directory.loaded(tenantId, sessionId) !== undefined,
+  });
+  const queue = gateways.queue("mirrors");
+  const mirrors = new Mirrors({ remotes, queue, log });
+  return { store, folders, origins, branches, remotes, mirrors, removal: new MirrorRemoval({ storage, store, queue, log }) };
+}

@@ -1,0 +1,120 @@
+import { resolve } from "node:path";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { found } from "../../../core/request/resource.ts";
+import { SealedSecretError } from "../../../core/security/sealed-secrets.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
+import { baseOf } from "../../../sessions/git/session-base.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
+import type { FolderAccess } from "../folders/folder-access.ts";
+import { checkRepositoryFolder } from "./folder-check.ts";
+import { cloneUrl, gitHostOf } from "./git-address.ts";
+import type { Origin } from "./origin.ts";
+import type { RepositoryFields, RepositoryStore } from "./repository-store.ts";
+
+export interface OriginsOptions {
+  readonly layout: Layout;
+  readonly store: Pick<RepositoryStore, "read" | "all">;
+  readonly folders: Pick<FolderAccess, "check">;
+  readonly github: Pick<GithubIntegration, "access" | "ask">;
+  /** Returns the value of a tenant's credential; null if it does not exist. */
+  readonly credential: (tenantId: string, name: string) => Promise<string | null>;
+  /** Called when GitHub rejects the token of a tenant's integration. */
+  readonly onGithubRejection: (tenantId: string) => void;
+}
+
+/** Finds the origins of repositories and sessions. Checks each time that a folder may still be used, so do not keep the results. */
+export class Origins {
+  readonly #options: OriginsOptions;
+
+  constructor(options: OriginsOptions) {
+    this.#options = options;
+  }
+
+  /** @throws GatewayError NOT_FOUND; INVALID_STATE or FORBIDDEN if its folder can no longer be used */
+  async ofRepository(tenantId: string, id: string): Promise<Origin> {
+    return this.checked(this.of(tenantId, found(await this.#options.store.read(tenantId, id), "repository")));
+  }
+
+  /**
+   * Returns null for a session that began without a repository.
+   *
+   * @throws GatewayError INVALID_STATE if the repository was removed; INTEGRATION_NOT_CONNECTED; those of `ofRepository` for a folder
+   */
+  async ofSession(tenantId: string, record: Pick<SessionRecord, "source" | "repository">): Promise<Origin | null> {
+    const { layout, github } = this.#options;
+    const { source, repository } = record;
+    if (source !== null) return this.#stillRegistered(tenantId, source.repositoryId);
+    const base = baseOf(layout, tenantId, record);
+    if (repository === null || base === null) return null;
+    const location = cloneUrl(gitHostOf(await github.access(tenantId)), repository);
+    const name = `${repository.owner}/${repository.name}`;
+    return { tenantId, id: null, name, kind: "github", location, mirror: base.mirror, credential: null, setupCommand: null, copyFiles: [] };
+  }
+
+  /** Returns an origin as it is now. Throws like `ofSession`. */
+  async current(origin: Origin): Promise<Origin> {
+    return origin.id === null ? origin : this.#stillRegistered(origin.tenantId, origin.id);
+  }
+
+  /** Returns the origins of all registered repositories, without checking folders. */
+  async list(tenantId: string): Promise<Origin[]> {
+    return (await this.#options.store.all(tenantId)).map((repository) => this.of(tenantId, repository));
+  }
+
+  /** Returns the origin of a repository, without checking its folder. */
+  of(tenantId: string, { id, name, kind, location, credential, setupCommand, copyFiles }: RepositoryFields): Origin {
+    const mirror = resolve(this.#options.layout.mirror(tenantId, id));
+    return { tenantId, id, name, kind, location, mirror, credential, setupCommand, copyFiles: copyFiles ?? [] };
+  }
+
+  /** Returns an origin if its folder can be used. @throws GatewayError INVALID_STATE, FORBIDDEN */
+  async checked(origin: Origin): Promise<Origin> {
+    if (origin.kind !== "folder") return origin;
+    const real = await checkRepositoryFolder(this.#options.folders, origin.tenantId, origin.location).catch((error: unknown) => {
+      throw error instanceof GatewayError && error.code === "NOT_FOUND" ? new GatewayError("INVALID_STATE", error.message) : error;
+    });
+    if (real === origin.location) return origin;
+    throw new GatewayError("INVALID_STATE", "The folder of the repository has been replaced by a link. Register it again.");
+  }
+
+  /**
+   * Returns the token for the server of an origin, or `USER:PASSWORD`; null if it has none. The token of the GitHub integration is only for
+   * the server of the integration.
+   *
+   * @throws GatewayError INVALID_STATE if the credential is missing; CONFIG_UNAVAILABLE, INTEGRATION_NOT_CONNECTED, INTEGRATION_REFUSED
+   */
+  async token({ tenantId, id, kind, location, credential }: Origin): Promise<string | null> {
+    if (credential !== null) {
+      const value = await this.#options.credential(tenantId, credential).catch((error: unknown) => {
+        throw error instanceof SealedSecretError ? new GatewayError("INVALID_STATE", error.message) : error;
+      });
+      if (value !== null) return value.trim();
+      throw new GatewayError("INVALID_STATE", `The repository needs the credential ${credential}, which does not exist. Store it.`);
+    }
+    if (kind !== "github") return null;
+    const access = await this.#options.github.access(tenantId).catch((error: unknown) => {
+      if (id !== null && error instanceof GatewayError && error.code === "INTEGRATION_NOT_CONNECTED") return null;
+      throw error;
+    });
+    return access !== null && new URL(gitHostOf(access)).origin === new URL(location).origin ? access.token : null;
+  }
+
+  /** Records that a server has rejected the token of an origin. */
+  reportRejection({ tenantId, credential }: Origin): void {
+    if (credential === null) this.#options.onGithubRejection(tenantId);
+  }
+
+  /** Asks GitHub for the default branch of a repository of the integration. */
+  async defaultBranchAtGithub({ tenantId, name }: Origin): Promise<string> {
+    const [owner = "", repo = ""] = name.split("/");
+    const { github } = this.#options;
+    return (await github.ask(tenantId, (octokit) => octokit.request("GET /repos/{owner}/{repo}", { owner, repo }))).default_branch;
+  }
+
+  async #stillRegistered(tenantId: string, id: string): Promise<Origin> {
+    const repository = await this.#options.store.read(tenantId, id);
+    if (repository === null) throw new GatewayError("INVALID_STATE", "The repository of the session has been removed from the gateway.");
+    return this.checked(this.of(tenantId, repository));
+  }
+}

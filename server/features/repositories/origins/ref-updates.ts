@@ -1,0 +1,86 @@
+import { Rejection } from "./git-request.ts";
+
+/* The beginning of a push, and its rejection. See "Reference Update Request" and "Report Status" in gitprotocol-pack(5). */
+
+export interface RefUpdate {
+  readonly ref: string;
+  /** Whether the server accepts the update only if the ref does not exist. */
+  readonly isCreation: boolean;
+}
+
+export interface PushCommands {
+  readonly updates: readonly RefUpdate[];
+  readonly capabilities: readonly string[];
+}
+
+/** Length of the field that has the length of a line in git's protocol. */
+const LENGTH_BYTES = 4;
+const MAX_COMMAND_BYTES = 1024 * 1024;
+/** Maximum size of the data in a line of a side band. */
+const BAND_BYTES = 995;
+const FLUSH = Buffer.from("0000");
+const COMMAND = /^([0-9a-f]{40}) [0-9a-f]{40} (refs\/[^\0\n ]+)(?:\0([^\0\n]*))?\n?$/;
+const SHALLOW = /^shallow [0-9a-f]{40}\n?$/;
+
+/**
+ * Reads the commands at the beginning of a push; null if they are not complete yet. Pure.
+ *
+ * @throws Rejection for anything else, such as a signed push, because the server might find other commands in it
+ */
+export function pushCommandsOf(bytes: Buffer): PushCommands | null {
+  const [updates, capabilities]: [RefUpdate[], string[]] = [[], []];
+  for (let offset = 0; offset < MAX_COMMAND_BYTES; ) {
+    if (offset + LENGTH_BYTES > bytes.length) return null;
+    const field = bytes.toString("latin1", offset, offset + LENGTH_BYTES);
+    if (field === "0000") return { updates, capabilities };
+    const length = /^[0-9a-f]{4}$/.test(field) ? Number.parseInt(field, 16) : 0;
+    if (length <= LENGTH_BYTES) break;
+    if (offset + length > bytes.length) return null;
+    const line = bytes.toString("utf8", offset + LENGTH_BYTES, offset + length);
+    offset += length;
+    if (SHALLOW.test(line)) continue;
+    const [, old = "", ref, listed] = COMMAND.exec(line) ?? [];
+    if (ref === undefined) break;
+    updates.push({ ref, isCreation: /^0+$/.test(old) });
+    capabilities.push(...(listed?.split(" ") ?? []));
+  }
+  throw unreadable();
+}
+
+/** Reads the commands of a push before anything of it is passed on. `body` is the whole push. @throws Rejection */
+export async function readPush(request: AsyncIterable<Buffer>): Promise<PushCommands & { readonly body: AsyncIterable<Buffer> }> {
+  const chunks = request[Symbol.asyncIterator]();
+  let head = Buffer.alloc(0);
+  async function* body(): AsyncGenerator<Buffer> {
+    yield head;
+    yield* { [Symbol.asyncIterator]: () => chunks };
+  }
+  for (let next = await chunks.next(); next.done !== true; next = await chunks.next()) {
+    head = Buffer.concat([head, next.value]);
+    const commands = pushCommandsOf(head);
+    if (commands !== null) return { ...commands, body: body() };
+  }
+  throw unreadable();
+}
+
+/** Returns the answer that rejects all updates of a push. Git shows the reason beside each ref, unlike the body of an HTTP error. Pure. */
+export function rejectionReport({ updates, capabilities }: PushCommands, reason: string): Buffer {
+  const lines = ["unpack ok\n", ...updates.map(({ ref }) => `ng ${ref} ${reason}\n`)];
+  const report = Buffer.concat([...lines.map(packetLine), FLUSH]);
+  if (!capabilities.includes("side-band-64k")) return report;
+  const parts: Buffer[] = [];
+  for (let offset = 0; offset < report.length; offset += BAND_BYTES) {
+    parts.push(packetLine(Buffer.concat([Buffer.of(1), report.subarray(offset, offset + BAND_BYTES)])));
+  }
+  return Buffer.concat([...parts, FLUSH]);
+}
+
+/** Returns data as a line of git's protocol. Pure. */
+export function packetLine(data: string | Buffer): Buffer {
+  const length = (Buffer.byteLength(data) + LENGTH_BYTES).toString(16).padStart(LENGTH_BYTES, "0");
+  return Buffer.concat([Buffer.from(length), Buffer.from(data)]);
+}
+
+function unreadable(): Rejection {
+  return new Rejection(400, "The gateway cannot read this push. Push fewer refs, and without a signature.");
+}

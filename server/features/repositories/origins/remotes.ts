@@ -1,0 +1,146 @@
+import { randomUUID } from "node:crypto";
+import type { OpenRequest } from "../../../core/security/restricted-fetch.ts";
+import { GitError } from "../../../sessions/git/git.ts";
+import { basicAuthorization, gitEnvironment, isSameRepository, withoutEnding } from "./git-address.ts";
+import type { GitProxy, ProxyAccess } from "./git-proxy.ts";
+import { type GitRequest, Rejection } from "./git-request.ts";
+import { serveMirror } from "./mirror-server.ts";
+import type { Origin } from "./origin.ts";
+import type { Origins } from "./origins.ts";
+import type { PushCommands } from "./ref-updates.ts";
+import { ServerRelay, type Target } from "./server-relay.ts";
+import type { SessionBranches } from "./session-branches.ts";
+
+export interface RemotesOptions {
+  readonly proxy: GitProxy;
+  readonly open: OpenRequest;
+  readonly origins: Pick<Origins, "current" | "list" | "token" | "reportRejection" | "defaultBranchAtGithub">;
+  readonly branches: Pick<SessionBranches, "add">;
+  /** Brings the mirror of an origin up to date. */
+  readonly refresh: (origin: Origin) => Promise<void>;
+  /** Whether this gateway still owns a session. Only its owner learns that it was archived or deleted. */
+  readonly owns: (tenantId: string, sessionId: string) => boolean;
+}
+
+/** The way by which git reaches an origin. */
+export interface Remote {
+  /** URL to give to git, and to store as the remote `origin`. It contains no secret. */
+  readonly url: string;
+  readonly environment: Readonly<Record<string, string>>;
+  /** Values in `environment` that must not be shown. */
+  readonly secrets: readonly string[];
+  /** For the provisions of a sandbox. */
+  readonly gitProxy?: ProxyAccess["listener"];
+}
+
+/** Server in the URL of a folder. The name never resolves, and sessions do not learn the folder's path. */
+const FOLDER_SERVER = "http://folder.invalid";
+const BRANCHES = "refs/heads/";
+
+/** Gives git access to origins. Tokens stay in the gateway. */
+export class Remotes {
+  readonly #options: RemotesOptions;
+  readonly #relay: ServerRelay;
+
+  constructor(options: RemotesOptions) {
+    this.#options = options;
+    this.#relay = new ServerRelay(options.open);
+  }
+
+  /**
+   * Gives the programs of a session access to its origin, and to no other repository, until `end`. They fetch a folder from its mirror.
+   *
+   * @param branch the only branch that they may push. Without a registered repository, they may push all but the default branch.
+   */
+  async forSession(origin: Origin, sessionId: string, branch: string | null): Promise<Remote> {
+    const { proxy, origins, refresh } = this.#options;
+    const url = origin.kind === "folder" ? `${FOLDER_SERVER}/${origin.id}.git` : origin.location;
+    const answer = async (git: GitRequest) => {
+      if (!isSameRepository({ kind: origin.kind, location: url }, new URL(url).origin + git.repository)) {
+        throw new Rejection(403, `This session has access to ${origin.name} only.`);
+      }
+      const current = await origins.current(origin);
+      if (current.kind === "folder") {
+        if (git.action === "fetch-refs") await refresh(current);
+        return serveMirror(git, current.mirror);
+      }
+      const checkPush = (commands: PushCommands) => this.#checkPush(current, sessionId, branch, commands);
+      return this.#relay.answer(git, { ...(await this.#targetOf(current)), checkPush });
+    };
+    const access = await proxy.open(sessionId, { isValid: () => this.serves(origin.tenantId, sessionId), answer });
+    return { url, environment: gitEnvironment(access.url, url), secrets: [access.key], gitProxy: access.listener };
+  }
+
+  /**
+   * Calls a function with access for git that the gateway runs; never give it to programs of a repository. Git may push any ref. For
+   * submodules it may also read other repositories of the server, with a token only if the tenant has registered them.
+   */
+  async forGateway<Result>(origin: Origin, work: (remote: Remote) => Promise<Result>): Promise<Result> {
+    const url = origin.location;
+    if (origin.kind === "folder") return work({ url, environment: { GIT_ALLOW_PROTOCOL: "file" }, secrets: [] });
+    const { proxy, origins } = this.#options;
+    const [holder, server] = [randomUUID(), new URL(url).origin];
+    const targetOf = async (location: string): Promise<Target> => {
+      if (isSameRepository(origin, location)) return { ...(await this.#targetOf(origin)), checkPush: async () => null };
+      const registered = (await origins.list(origin.tenantId)).find((other) => isSameRepository(other, location));
+      return registered === undefined ? { location, authorization: null } : this.#targetOf(registered);
+    };
+    const answer = async (git: GitRequest) => this.#relay.answer(git, await targetOf(server + git.repository));
+    const access = await proxy.open(holder, { isValid: () => true, answer });
+    try {
+      return await work({ url, environment: gitEnvironment(access.url, server), secrets: [access.key], gitProxy: access.listener });
+    } catch (error) {
+      throw error instanceof GitError ? new GitError(error.message.replaceAll(access.url, server)) : error;
+    } finally {
+      proxy.end(holder);
+    }
+  }
+
+  /** See `Origins.token`. */
+  token(origin: Origin): Promise<string | null> {
+    return this.#options.origins.token(origin);
+  }
+
+  /** Whether this gateway owns a session. */
+  serves(tenantId: string, sessionId: string): boolean {
+    return this.#options.owns(tenantId, sessionId);
+  }
+
+  /** Ends the access of a session. */
+  end(sessionId: string): void {
+    this.#options.proxy.end(sessionId);
+  }
+
+  close(): Promise<void> {
+    return this.#options.proxy.close();
+  }
+
+  async #targetOf(origin: Origin): Promise<Target> {
+    const token = await this.token(origin);
+    return {
+      // GitLab redirects URLs without the ending.
+      location: origin.kind === "git" ? origin.location : `${withoutEnding(origin.location)}.git`,
+      authorization: token === null ? null : basicAuthorization(origin.kind, token),
+      onRejected: () => this.#options.origins.reportRejection(origin),
+    };
+  }
+
+  async #checkPush(origin: Origin, sessionId: string, branch: string | null, commands: PushCommands): Promise<string | null> {
+    const { origins, branches } = this.#options;
+    const { updates, capabilities } = commands;
+    // At GitLab, options can merge a branch without a review.
+    if (capabilities.includes("push-options")) return "this session cannot push with options";
+    if (origin.id !== null) {
+      const isOwn = updates.every(({ ref }) => branch !== null && ref === BRANCHES + branch);
+      return isOwn ? null : `this session can push only its own branch: git push origin HEAD:${BRANCHES}${branch}`;
+    }
+    // The first push to an empty repository creates its default branch.
+    const changed = updates.filter(({ isCreation }) => !isCreation);
+    const main = changed.length === 0 ? null : await origins.defaultBranchAtGithub(origin);
+    if (changed.some(({ ref }) => ref === BRANCHES + main))
+      return `this session cannot push to the default branch ${main}; use another branch`;
+    const created = updates.flatMap(({ ref, isCreation }) => (isCreation && ref.startsWith(BRANCHES) ? [ref.slice(BRANCHES.length)] : []));
+    if (created.length > 0) await branches.add(sessionId, created);
+    return null;
+  }
+}

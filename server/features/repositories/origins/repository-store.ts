@@ -1,0 +1,117 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { type Columns, fromRows, json, toSql } from "../../../core/storage/columns.ts";
+import { type EntryDraft, journalEntry, type Origin as Requester } from "../../../core/storage/journal-entry.ts";
+import type { SqlValue, Statement } from "../../../core/storage/requests.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import type { Origin } from "./origin.ts";
+
+/** Fields of a repository that people can change. */
+export interface RepositorySettings {
+  readonly name: string;
+  readonly credential: string | null;
+  readonly setupCommand: string | null;
+  readonly copyFiles: readonly string[] | null;
+}
+
+export interface RepositoryFields extends RepositorySettings, Pick<Origin, "kind" | "location"> {
+  readonly id: string;
+  readonly createdBy: string;
+  /** Unix milliseconds. */
+  readonly createdAt: number;
+  readonly version: number;
+}
+
+export interface StoredRepository extends RepositoryFields {
+  /** Position in the order of registration. */
+  readonly number: number;
+}
+
+const SETTINGS: Columns<RepositorySettings> = {
+  name: "name",
+  credential: "credential",
+  setupCommand: "setup_command",
+  copyFiles: json("copy_files"),
+};
+
+const FIELDS: Columns<RepositoryFields> = {
+  ...SETTINGS,
+  id: "id",
+  kind: "kind",
+  location: "location",
+  createdBy: "created_by",
+  createdAt: "created_at",
+  version: "version",
+};
+
+const COLUMNS: Columns<StoredRepository> = { ...FIELDS, number: "number" };
+
+/** Reads and writes the registered repositories of a tenant. */
+export class RepositoryStore {
+  readonly #storage: Pick<Storage, "query" | "transact">;
+
+  constructor(storage: Pick<Storage, "query" | "transact">) {
+    this.#storage = storage;
+  }
+
+  async read(tenantId: string, id: string): Promise<StoredRepository | null> {
+    const [repository] = await this.#query(tenantId, "SELECT * FROM repositories WHERE id = ?", [id]);
+    return repository ?? null;
+  }
+
+  /** Lists repositories, newest first. @param before `number` of the last repository of the previous page */
+  list(tenantId: string, before: number, limit: number): Promise<StoredRepository[]> {
+    return this.#query(tenantId, "SELECT * FROM repositories WHERE number < ? ORDER BY number DESC LIMIT ?", [before, limit]);
+  }
+
+  all(tenantId: string): Promise<StoredRepository[]> {
+    return this.list(tenantId, Number.MAX_SAFE_INTEGER, LIMITS.repositories);
+  }
+
+  /** @param then further statements of the transaction @throws StorageError `condition` at the limit, or if the location is registered */
+  async insert(tenantId: string, repository: RepositoryFields, requester: Requester, then: readonly Statement[]): Promise<void> {
+    const { names, placeholders, values } = toSql(FIELDS, repository);
+    const statement = {
+      sql: `INSERT INTO repositories (${names}) SELECT ${placeholders} WHERE (SELECT count(*) FROM repositories) < ? ON CONFLICT DO NOTHING`,
+      params: [...values, LIMITS.repositories],
+    };
+    await this.#change(tenantId, statement, requester, entryOf("repository.created", null, repository), then);
+  }
+
+  /** @throws StorageError `condition` if the repository has changed since it was read */
+  async update(tenantId: string, repository: RepositoryFields, settings: RepositorySettings, requester: Requester): Promise<void> {
+    const { assignments, values } = toSql(SETTINGS, settings);
+    const statement = {
+      sql: `UPDATE repositories SET ${assignments}, version = version + 1 WHERE id = ? AND version = ?`,
+      params: [...values, repository.id, repository.version],
+    };
+    await this.#change(tenantId, statement, requester, entryOf("repository.changed", repository, { ...repository, ...settings }));
+  }
+
+  /** @throws StorageError `condition` if the repository has changed since it was read */
+  async delete(tenantId: string, repository: RepositoryFields, requester: Requester): Promise<void> {
+    const statement = { sql: "DELETE FROM repositories WHERE id = ? AND version = ?", params: [repository.id, repository.version] };
+    await this.#change(tenantId, statement, requester, entryOf("repository.deleted", repository, null));
+  }
+
+  async #change(tenantId: string, statement: Statement, requester: Requester, entry: EntryDraft, then: readonly Statement[] = []) {
+    const statements = [{ ...statement, expectChanges: 1 }, journalEntry(requester, entry), ...then];
+    await this.#storage.transact({ kind: "registry", tenantId }, statements);
+  }
+
+  async #query(tenantId: string, sql: string, params: SqlValue[]): Promise<StoredRepository[]> {
+    return fromRows(COLUMNS, await this.#storage.query({ kind: "registry", tenantId }, sql, params));
+  }
+}
+
+function entryOf(
+  type: "repository.created" | "repository.changed" | "repository.deleted",
+  before: RepositoryFields | null,
+  after: RepositoryFields | null,
+): EntryDraft {
+  const subject = `repositories/${(before ?? after)?.id}`;
+  return { type, subject, data: {}, before: before && auditedState(before), after: after && auditedState(after) };
+}
+
+function auditedState({ name, kind, location, credential, setupCommand, copyFiles }: RepositoryFields) {
+  return { name, kind, location, credential, setupCommand, copyFiles };
+}

@@ -1,0 +1,78 @@
+import type { IncomingMessage } from "node:http";
+import type { OpenRequest } from "../../../core/security/restricted-fetch.ts";
+import { withoutEnding } from "./git-address.ts";
+import { type GitRequest, Rejection } from "./git-request.ts";
+import { LfsRelay } from "./lfs-relay.ts";
+import { type PushCommands, readPush, rejectionReport } from "./ref-updates.ts";
+import { isRedirect, passedOn, relay, send, type UpstreamRequest } from "./upstream.ts";
+
+/** A repository on a server, and the rights of one holder in it. */
+export interface Target {
+  readonly location: string;
+  /** Value of the header; null for a public repository. */
+  readonly authorization: string | null;
+  /** Returns the reason why a push is rejected, or null to pass it on. Absent if the repository may only be read. */
+  readonly checkPush?: (commands: PushCommands) => Promise<string | null>;
+  /** Called when the server rejects the login. */
+  readonly onRejected?: () => void;
+}
+
+/** Passes the requests of git on to servers, and adds the login. */
+export class ServerRelay {
+  readonly #open: OpenRequest;
+  readonly #lfs: LfsRelay;
+
+  constructor(open: OpenRequest) {
+    this.#open = open;
+    this.#lfs = new LfsRelay(open);
+  }
+
+  /** @throws Rejection */
+  async answer(git: GitRequest, target: Target): Promise<void> {
+    const { action, request, response } = git;
+    const readOnly = new Rejection(403, "This repository can only be read.");
+    if (action === "lfs-transfer") return this.#lfs.transfer(git);
+    if (action === "lfs-batch") {
+      const { isUpload, ...batch } = await this.#lfs.readBatch(git);
+      if (isUpload && target.checkPush === undefined) throw readOnly;
+      const sent = addressed(batch, `${withoutEnding(target.location)}.git/${git.suffix}`, target);
+      const answer = await this.#send(git, sent, target);
+      return answer.statusCode === 200 ? this.#lfs.answerBatch(git, sent, answer) : relay(answer, response);
+    }
+    let passed = passedOn(git);
+    if (action === "push-refs" || action === "push") {
+      if (target.checkPush === undefined) throw readOnly;
+      if (request.headers["content-encoding"] !== undefined) throw new Rejection(415, "A push must not be compressed.");
+    }
+    if (action === "push") {
+      const { body, ...commands } = await readPush(request);
+      const reason = (await target.checkPush?.(commands)) ?? null;
+      if (reason !== null) {
+        // Git reads the answer only after it has sent everything.
+        for await (const _ of body);
+        response.writeHead(200, { "content-type": "application/x-git-receive-pack-result" }).end(rejectionReport(commands, reason));
+        return;
+      }
+      passed = { ...passed, body };
+    }
+    await relay(await this.#send(git, addressed(passed, `${target.location}/${git.suffix}`, target), target), response);
+  }
+
+  async #send({ response }: GitRequest, request: UpstreamRequest, target: Target): Promise<IncomingMessage> {
+    const answer = await send(this.#open, request, response);
+    if (answer.statusCode !== 401 && !isRedirect(answer)) return answer;
+    answer.resume();
+    if (isRedirect(answer)) {
+      const moved = URL.parse(answer.headers.location ?? "", request.url.href);
+      const hint = moved?.pathname.endsWith("/info/refs") ? ` to ${moved.origin}${moved.pathname.slice(0, -"/info/refs".length)}` : "";
+      throw new Rejection(502, `The repository has moved${hint}. Use its new URL.`);
+    }
+    if (target.authorization === null) throw new Rejection(403, "The repository does not exist, or it needs a credential.");
+    target.onRejected?.();
+    throw new Rejection(403, "The server rejects the token of the tenant, or it has no access to this repository.");
+  }
+}
+
+function addressed(request: Omit<UpstreamRequest, "url">, url: string, { authorization }: Target): UpstreamRequest {
+  return { ...request, url: new URL(url), headers: { ...request.headers, ...(authorization !== null && { authorization }) } };
+}

@@ -1,0 +1,54 @@
+import { isAbsolute } from "node:path";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import type { NewRepository } from "../../../generated/gateway/types.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { truncate } from "../../core/security/error-message.ts";
+import { permittedHost } from "../../core/security/restricted-fetch.ts";
+import type { FolderAccess } from "./folders/folder-access.ts";
+import { checkRepositoryFolder } from "./origins/folder-check.ts";
+import { serverLocation, withoutEnding } from "./origins/git-address.ts";
+
+/** Checks what a repository is registered with. */
+export class Registration {
+  readonly #folders: FolderAccess;
+  readonly #isPermitted: (url: URL) => boolean;
+
+  /** @param networks private networks in which servers may be */
+  constructor(folders: FolderAccess, networks: readonly string[]) {
+    this.#folders = folders;
+    this.#isPermitted = permittedHost(networks);
+  }
+
+  /** Returns a location as it is stored. @throws GatewayError INVALID_MESSAGE; for a folder also FORBIDDEN, NOT_FOUND */
+  async locationOf(tenantId: string, { kind, location }: Pick<NewRepository, "kind" | "location">): Promise<string> {
+    if (kind === "folder") {
+      const rule = "must be the absolute path of a git repository";
+      if (!isAbsolute(location)) throw invalidField("/location", rule, `The location of a folder ${rule}.`);
+      return checkRepositoryFolder(this.#folders, tenantId, location).catch((error: unknown) => {
+        throw error instanceof GatewayError && error.code === "INVALID_STATE" ? invalidField("/location", rule, error.message) : error;
+      });
+    }
+    const url = serverLocation(kind, location);
+    if (this.#isPermitted(new URL(url))) return url;
+    const rule = "must not be in a private network, unless the operator permits it by INTEGRATION_NETWORKS";
+    throw invalidField("/location", rule, `The location ${rule}.`);
+  }
+}
+
+/** Returns the last part of a location. Pure. */
+export function defaultName(location: string): string {
+  const last = withoutEnding(location).split("/").findLast(Boolean) ?? location;
+  return truncate(last, SCALARS.RepositoryTitle.maxLength);
+}
+
+/** Rejects settings that a kind of repository cannot use. @throws GatewayError INVALID_MESSAGE */
+export function checkSettings(
+  kind: NewRepository["kind"],
+  { credential, copyFiles }: { readonly credential?: string | null; readonly copyFiles?: readonly string[] | null },
+): void {
+  if (kind === "folder" && credential != null) throw invalidField("/credential", "must be omitted for a folder");
+  if (kind !== "folder" && copyFiles != null && copyFiles.length > 0)
+    throw invalidField("/copyFiles", "must be omitted except for a folder");
+  const index = copyFiles?.findIndex((pattern) => /[\0\r\n]/.test(pattern)) ?? -1;
+  if (index !== -1) throw invalidField(`/copyFiles/${index}`, "must be one line");
+}
