@@ -102,6 +102,10 @@ test("sessions are listed, shown, exported, archived and deleted", async () => {
   expect(JSON.parse(shown.output)).toMatchObject({ id: session.id, messages: [{ text: "Hello there" }, { role: "agent" }] });
   expect(exported.output).toContain("Hello there");
   expect(events.output.split("\n").map((line) => line && JSON.parse(line).seq)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, ""]);
+  expect(await run("sessions", "rewind", session.id, "--dry-run")).toMatchObject({ code: 0, output: "No file changes.\n" });
+  expect(await run("sessions", "rewind", session.id)).toMatchObject({ code: 2, errors: expect.stringContaining("--yes") });
+  expect(await run("sessions", "rewind", session.id, "--yes")).toMatchObject({ code: 0, errors: "Rewound the session.\n" });
+  expect(await run("sessions", "rewind", session.id)).toMatchObject({ code: 1, errors: expect.stringContaining("no turn") });
   expect(await run("sessions", "archive", session.id)).toMatchObject({ code: 0, output: "" });
   const all = async (...more: string[]) =>
     (JSON.parse((await run("sessions", "list", "--json", ...more)).output) as Session[]).map(({ id }) => id);

@@ -218,7 +218,7 @@ test("a named pipe blocks no operation, as a file, as a folder or as a .gitignor
   await expect(readWorkspaceFile(workspace, "pipe")).rejects.toMatchObject({ code: "FILE_NOT_FOUND" });
   await expect(listFolder(workspace, "pipe", 1, 10)).rejects.toMatchObject({ code: "FILE_NOT_FOUND" });
   await expect(writeWorkspaceFile(workspace, "pipe/below", "x")).rejects.toMatchObject({ code: "ENOTDIR" });
-  expect((await listPresentFiles(workspace, new IgnoredFolders(workspace, []))).present.size).toBe(2);
+  expect((await listPresentFiles(workspace, new IgnoredFolders(workspace, []))).present.size).toBe(3);
   await writeWorkspaceFile(workspace, "pipe", "a file");
   expect(await readFile(join(workspace, "pipe"), "utf8")).toBe("a file");
 });

@@ -115,10 +115,11 @@ export class Checkpoints {
    * Gives the workspace the files, index, HEAD and branch of a checkpoint of its store. Deletes the files that the checkpoint neither has,
    * ignores nor skips, and ends a merge or rebase. Appends no event. Nothing else may write the workspace meanwhile.
    *
+   * @param kept further files that are not deleted
    * @returns true if the repository was missing or damaged, and has been created without remotes and other branches
    * @throws GitError
    */
-  restore(tenantId: string, record: SessionRecord, id: string, stop?: AbortSignal): Promise<boolean> {
+  restore(tenantId: string, record: SessionRecord, id: string, stop?: AbortSignal, kept: readonly string[] = []): Promise<boolean> {
     return this.#work.run(record.id, () =>
       limited("Restoring the checkpoint", [stop], async (signal) => {
         const store = await this.storeOf(tenantId, record);
@@ -126,7 +127,7 @@ export class Checkpoints {
         if (checkpoint === null) throw new GitError("The checkpoint is not stored.");
         const isInPlace = record.inPlaceFolder !== null;
         return this.#options.sandboxes.use(tenantId, record, {}, (place) =>
-          restoreCheckpoint({ place, store, checkpoint, isInPlace, signal }),
+          restoreCheckpoint({ place, store, checkpoint, kept, isInPlace, signal }),
         );
       }),
     );

@@ -12,6 +12,8 @@ export interface Restore {
   readonly place: GitPlace;
   readonly store: CheckpointStore;
   readonly checkpoint: Checkpoint;
+  /** Files that stay although the checkpoint neither has, ignores nor skips them. */
+  readonly kept?: readonly string[];
   /** Whether the workspace is the folder of a user. Its repository is never replaced, and its locks are respected. */
   readonly isInPlace: boolean;
   readonly signal: AbortSignal;
@@ -104,14 +106,16 @@ async function repair({ place: { workspace, mirror }, checkpoint }: Restore): Pr
 }
 
 /** Writes the files that differ. Only then does it delete others, so that the checkpoint's own rules decide what is ignored. */
-async function restoreFiles(git: Git, { place: { workspace, scratch }, checkpoint, isInPlace, signal }: Restore): Promise<void> {
+async function restoreFiles(git: Git, restore: Restore): Promise<void> {
+  const { checkpoint, isInPlace, signal } = restore;
+  const { workspace, scratch } = restore.place;
   const readTree = () => git.bytes(["read-tree", "--reset", checkpoint.tree], { signal });
   await readTree().catch(async (error: unknown) => {
     if (isInPlace || !(error instanceof GitError)) throw error;
     await removeTreeInside(workspace, ".git/index");
     await readTree();
   });
-  const kept = new Set(checkpoint.skipped.map(({ path }) => toBytes(path)));
+  const kept = new Set([...checkpoint.skipped.map(({ path }) => path), ...(restore.kept ?? [])].map(toBytes));
   await updateIndex(git, ["--force-remove", "--stdin"], [...kept], signal);
   await git.bytes(["update-index", "-q", "--ignore-submodules", "--ignore-missing", "--refresh"], { signal });
   await git.bytes(["checkout-index", "--all", "--force", "--index"], { signal });

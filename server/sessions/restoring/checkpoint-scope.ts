@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
 import ignore, { type Ignore } from "ignore";
 import { readRules } from "../../files/workspace/ignored-folders.ts";
+import { presentFile } from "../../files/workspace/present-files.ts";
 import { openVersion } from "../../files/workspace/version-blobs.ts";
-import { listFolder } from "../../files/workspace/workspace.ts";
+import { listFolder, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import type { Checkpoint } from "../git/checkpoints.ts";
 import type { Git } from "../git/git.ts";
 
@@ -21,6 +22,8 @@ const MAX_ENTRIES = 1_000_000;
 
 /** The paths of a workspace whose state a checkpoint determines: those that it contains, and those that it would have contained. */
 export class CheckpointScope {
+  /** See `keepOlderFiles`. */
+  readonly kept = new Set<string>();
   readonly #git: Git;
   readonly #workspace: string;
   readonly #target: Tree;
@@ -52,6 +55,7 @@ export class CheckpointScope {
   /** Whether restoring the checkpoint gives a file its earlier state. */
   async covers(path: string): Promise<boolean> {
     if (this.#target.has(path) && !this.#foreign.has(path)) return true;
+    if (this.kept.has(path)) return false;
     const names = path.split("/");
     for (let depth = 1; depth <= names.length; depth++) if (await this.#excludes(names.slice(0, depth), depth < names.length)) return false;
     return true;
@@ -74,6 +78,24 @@ export class CheckpointScope {
     const paths: string[] = [];
     for (const path of await this.#candidates()) if (!this.#target.has(path) && (await this.covers(path))) paths.push(path);
     return paths;
+  }
+
+  /**
+   * Takes the files out of the scope that are older than the checkpoint, but whose content it lacks. They were ignored then, and have been
+   * moved since, so deleting them would destroy them.
+   *
+   * @param takenAt Unix milliseconds
+   * @param versioned files that their versions restore or delete
+   */
+  async keepOlderFiles(takenAt: number, versioned: ReadonlySet<string>): Promise<void> {
+    const contents = new Set([...this.#target.values()].map(({ id }) => id));
+    const isInTheWay = (path: string) => path.split("/").some((_, depth, names) => this.#target.has(names.slice(0, depth).join("/")));
+    for (const path of await this.deleted()) {
+      const facts = versioned.has(path) || isInTheWay(path) ? null : await statWorkspaceEntry(this.#workspace, path);
+      if (facts === null || (presentFile(facts).createdAt ?? takenAt) >= takenAt) continue;
+      const entry = this.#present?.get(path) ?? (await this.#entryOf(path));
+      if (entry === undefined || !contents.has(entry.id)) this.kept.add(path);
+    }
   }
 
   /** Returns the submodules that were at another commit. Restoring does not change their files. */

@@ -18,8 +18,10 @@ export interface RepositoryStep {
   readonly afterSeq: number;
   /** Checkpoint to restore. */
   readonly checkpoint?: string;
+  /** Files that stay although the checkpoint lacks them. */
+  readonly kept: readonly string[];
   /** Whether `.git` is deleted. */
-  readonly removes?: boolean;
+  readonly removes: boolean;
 }
 
 export interface RepositoryRewinderOptions {
@@ -66,7 +68,7 @@ export class RepositoryRewinder {
     else await rm(this.#fileOf(session), { force: true });
   }
 
-  async #run(tenantId: string, session: SessionRuntime, { checkpoint, removes }: RepositoryStep): Promise<string | null> {
+  async #run(tenantId: string, session: SessionRuntime, { checkpoint, kept, removes }: RepositoryStep): Promise<string | null> {
     const { storage, checkpoints } = this.#options;
     const { record } = session;
     const logger = this.#options.logger.child({ tenantId, sessionId: record.id });
@@ -82,7 +84,7 @@ export class RepositoryRewinder {
       }
     };
     const failure = await attempt("The conversation and the file versions were rewound, but the repository was not.", async () => {
-      if (checkpoint !== undefined) await checkpoints.restore(tenantId, record, checkpoint);
+      if (checkpoint !== undefined) await checkpoints.restore(tenantId, record, checkpoint, undefined, kept);
       if (removes) await removeTreeInside(workspaceOf(storage.layout, record), ".git");
     });
     // Otherwise the next turn reports what git has written as its own changes.

@@ -4,7 +4,7 @@ import type { AffectedFiles, RewindPreview } from "../../../generated/gateway/ty
 import { isVersioned } from "../../files/workspace/file-mode.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { Git } from "../git/git.ts";
-import { CheckpointScope } from "./checkpoint-scope.ts";
+import type { CheckpointScope } from "./checkpoint-scope.ts";
 import type { RepositoryPlan } from "./repository-plan.ts";
 import type { RewindPlan } from "./rewind-plan.ts";
 
@@ -15,6 +15,8 @@ export interface WorkspacePlan {
   /** Number of changed files that have no version, and whose paths are unknown. */
   readonly unversioned: number;
   readonly repository: RepositoryPlan | null;
+  /** Null if no checkpoint is restored. */
+  readonly scope: CheckpointScope | null;
 }
 
 /** Files that do not return to their earlier state. */
@@ -25,17 +27,17 @@ export interface LeftFiles {
 }
 
 /** Returns the files that neither their versions nor the checkpoint restore. */
-export async function leftFiles(plan: WorkspacePlan, known?: CheckpointScope | null): Promise<LeftFiles> {
-  const scope = known === undefined ? await scopeOf(plan) : known;
+export async function leftFiles(plan: WorkspacePlan): Promise<LeftFiles> {
+  const { scope } = plan;
   if (scope === null) return { paths: [...plan.files.left], unnamed: plan.unversioned };
-  const paths = scope.movedSubmodules();
-  for (const path of plan.files.left) if (!(await scope.covers(path))) paths.push(path);
-  return { paths, unnamed: 0 };
+  const paths = new Set([...scope.kept, ...scope.movedSubmodules()]);
+  for (const path of plan.files.left) if (!(await scope.covers(path))) paths.add(path);
+  return { paths: [...paths], unnamed: 0 };
 }
 
 /** Returns the files that a rewind deletes, restores and leaves. */
 export async function affectedFiles(plan: WorkspacePlan): Promise<Pick<RewindPreview, "deleted" | "restored" | "left">> {
-  const scope = await scopeOf(plan);
+  const { scope } = plan;
   const deleted = new Set(await scope?.deleted());
   const restored = new Set(await scope?.written());
   const exists = async (path: string) => isVersioned(await statWorkspaceEntry(plan.workspace, path));
@@ -45,7 +47,7 @@ export async function affectedFiles(plan: WorkspacePlan): Promise<Pick<RewindPre
     for (const removed of hash === null ? [path] : obstacles) if (await exists(removed)) deleted.add(removed);
   }
   if (plan.repository?.target === "remove") deleted.add(".git");
-  const { paths, unnamed } = await leftFiles(plan, scope);
+  const { paths, unnamed } = await leftFiles(plan);
   return { deleted: affected([...deleted]), restored: affected([...restored]), left: affected(paths, unnamed) };
 }
 
@@ -85,11 +87,6 @@ async function tipOf(mirror: string, branch: string | null): Promise<string[]> {
   if (branch === null || !existsSync(mirror)) return [];
   const { exitCode, output } = await Git.outside(mirror).run(["show-ref", "--verify", "--hash", `refs/heads/${branch}`]);
   return exitCode === 0 ? [output.toString().trim()] : [];
-}
-
-async function scopeOf({ workspace, repository }: WorkspacePlan): Promise<CheckpointScope | null> {
-  if (repository === null || typeof repository.target === "string") return null;
-  return CheckpointScope.read(repository.store.git, workspace, repository.target, repository.present);
 }
 
 function affected(paths: readonly string[], unnamed = 0): AffectedFiles {

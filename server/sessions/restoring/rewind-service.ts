@@ -14,11 +14,12 @@ import { upToDateQuery } from "../history/session-query.ts";
 import type { SessionCall } from "../session-call.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
 import { workspaceOf } from "../workspace-of.ts";
+import { CheckpointScope } from "./checkpoint-scope.ts";
 import { persisted } from "./persisted.ts";
 import { planRepository } from "./repository-plan.ts";
 import { RepositoryRewinder } from "./repository-rewinder.ts";
 import { affectedCommits, affectedFiles, changesRepository, leftFiles, type WorkspacePlan } from "./rewind-effects.ts";
-import { planRewind } from "./rewind-plan.ts";
+import { CLOCK_LAG_MS, planRewind } from "./rewind-plan.ts";
 import { countUnversionedChanges, deliveredCommits, startOfTurn, type TurnStart, wasLastTurnInterrupted } from "./rewind-queries.ts";
 
 export interface RewindServiceOptions {
@@ -84,11 +85,15 @@ export class RewindService {
     const { layout } = storage;
     const repository = await planRepository({ layout, checkpoints, tenantId, session }, query, start);
     const files = await planRewind(layout, session.record, query, start);
+    const restored = new Set(files.targets.map(({ path }) => path));
     if (await wasLastTurnInterrupted(query, start.seq - 1)) {
-      const restored = new Set(files.targets.map(({ path }) => path));
       for (const path of await session.unrecordedFiles()) if (!restored.has(path)) files.left.add(path);
     }
-    return { workspace: workspaceOf(layout, session.record), files, repository, unversioned: await countUnversionedChanges(query) };
+    const workspace = workspaceOf(layout, session.record);
+    const scope =
+      typeof repository?.target === "object" ? await CheckpointScope.read(repository.store.git, workspace, repository.target, repository.present) : null;
+    await scope?.keepOlderFiles(start.ts - CLOCK_LAG_MS, restored);
+    return { workspace, files, repository, scope, unversioned: await countUnversionedChanges(query) };
   }
 
   /** @param onAppended waits until the events are committed */
@@ -115,7 +120,8 @@ export class RewindService {
       );
     const rewind = () => this.#options.copies.after(call, "rewound", restoreFiles);
     if (target === undefined) return rewind();
-    const failure = await this.repositories.after(tenantId, session, { afterSeq, ...checkpoint, removes: target === "remove" }, rewind);
+    const step = { afterSeq, ...checkpoint, kept: [...(plan.scope?.kept ?? [])], removes: target === "remove" };
+    const failure = await this.repositories.after(tenantId, session, step, rewind);
     if (failure !== null) throw new GatewayError("CONFLICT", failure);
   }
 
@@ -137,7 +143,7 @@ async function permittedInPlace(plan: WorkspacePlan, isConfirmed: boolean): Prom
   const { repository } = plan;
   if (repository?.failure && repository.target !== "keep") throw repository.failure;
   if (isConfirmed) return plan;
-  const withoutGit = { ...plan, repository: repository && { ...repository, target: "keep" as const } };
+  const withoutGit = { ...plan, scope: null, repository: repository && { ...repository, target: "keep" as const } };
   const deletes = async (one: WorkspacePlan) => (await affectedFiles(one)).deleted.count > 0;
   if (!changesRepository(repository) && !(await deletes(plan)) && !(await deletes(withoutGit))) return withoutGit;
   throw new GatewayError(

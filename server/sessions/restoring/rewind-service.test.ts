@@ -1,0 +1,110 @@
+import { existsSync, readdirSync } from "node:fs";
+import { realpath } from "node:fs/promises";
+import { join } from "node:path";
+import Database from "better-sqlite3";
+import { expect, test } from "vitest";
+import { Layout } from "../../core/storage/layout.ts";
+import { Work } from "../../files/workspace/testing/work.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { FIRST_COMMIT, filesOf, GitWork, sh } from "./testing/git-work.ts";
+
+test("a rewind undoes commits and a new branch, keeps earlier edits, and ends with a checkpoint of the result", async () => {
+  const session = await GitWork.begin();
+  const { work, workspace } = session;
+  await session.turn("true");
+  sh(workspace, "echo by hand > a; echo placed > placed");
+  const before = session.state();
+  const first = await session.turn("git checkout -qb other; echo new > new; echo leaked > .env; git add -A; git commit -qm One");
+  const between = session.state();
+  const second = await session.turn("git rm -q run; git commit -qm Two; echo newer > data/new");
+  const [two, one] = sh(workspace, "git rev-list -2 HEAD").split("\n");
+  expect(await session.preview(first)).toEqual({
+    deleted: { count: 1, paths: ["new"] },
+    restored: { count: 2, paths: [".env", "run"] },
+    left: { count: 0, paths: [] },
+    commits: [
+      { commit: two, subject: "Two" },
+      { commit: one, subject: "One" },
+    ],
+    deliveredCommits: [],
+    branch: "main",
+  });
+  sh(workspace, "rm data/new");
+  await session.rewind(second);
+  expect(session.state()).toEqual(between);
+  await session.turn("echo again > again");
+  const { checkpoint, filesLeft } = await session.rewind(first);
+  expect([session.state(), filesLeft]).toEqual([before, undefined]);
+  const checkpoints = work.client.eventsOf(work.sessionId).filter((event) => event.type === "checkpoint.created");
+  expect(checkpoints.at(-1)).toMatchObject({ checkpoint, moment: "other", branch: "main" });
+  expect((await session.turn("true")).changed).toEqual([]);
+});
+
+test("ignored data stays when a turn has committed or moved it, and a folder that a turn has created and ignored goes", async () => {
+  const session = await GitWork.begin();
+  const before = session.state();
+  const turn = await session.turn("echo out/ > .gitignore; mkdir out; echo x > out/x; git add -A; git commit -qm All");
+  expect((await session.preview(turn)).deleted.paths).toEqual(["out/x"]);
+  await session.rewind(turn);
+  expect(session.state()).toEqual(before);
+
+  const move = await session.turn("mv data moved; mv a renamed");
+  expect(await session.preview(move)).toMatchObject({ deleted: { paths: ["renamed"] }, left: { paths: ["moved/results"] } });
+  expect(await session.rewind(move)).toMatchObject({ pathsLeft: ["moved/results"] });
+  expect(sh(session.workspace, "git status --porcelain; cat moved/results")).toBe("?? moved/\nresults\n");
+});
+
+test("a rewind deletes the repository that a rewound turn has created", async () => {
+  const session = await GitWork.begin("echo notes > notes");
+  const first = await session.turn("echo more >> notes");
+  await session.turn("git init -q; echo new > new; git add -A; git commit -qm First");
+  expect(await session.preview(first)).toMatchObject({ deleted: { paths: [".git", "new"] }, commits: [{ subject: "First" }] });
+  expect(await session.rewind(first)).not.toHaveProperty("checkpoint");
+  expect(sh(session.workspace, "ls -A; cat notes")).toBe("notes\nnotes\n");
+  expect(existsSync(join(await session.fork(), ".git"))).toBe(false);
+});
+
+test("a rewind works after a turn has destroyed the workspace's content", async () => {
+  const session = await GitWork.begin(`${FIRST_COMMIT}; rm -r data`);
+  const before = session.state();
+  const turn = await session.turn("find . -mindepth 1 -delete; echo x > x");
+  expect(await session.preview(turn)).toMatchObject({ deleted: { paths: ["x"] }, restored: { count: before.files.size } });
+  await session.rewind(turn);
+  expect(session.state()).toEqual(before);
+});
+
+test("if the store lacks the checkpoint, the versions of files are restored", async () => {
+  const session = await GitWork.begin();
+  const { work, workspace } = session;
+  const before = filesOf(workspace);
+  const turn = await session.turn("rm run link; git commit -qam Gone");
+  const { checkpoint } = work.client.eventsOf(work.sessionId).find((event) => event.type === "checkpoint.created") ?? {};
+  sh(new Layout(work.gateway.dataDir).checkpoints(work.sessionId), `git update-ref -d refs/checkpoints/${checkpoint}`);
+  expect(await session.rewind(turn)).not.toHaveProperty("checkpoint");
+  expect(filesOf(workspace)).toEqual(before);
+});
+
+test("in a user's folder, a rewind deletes files and moves HEAD only if it is confirmed", async () => {
+  const project = await realpath(await temporaryFolder());
+  sh(project, FIRST_COMMIT);
+  const created = await Work.begin();
+  await created.gateway.close();
+  const { dataDir } = created.gateway;
+  const registry = new Database(new Layout(dataDir).registry(readdirSync(join(dataDir, "tenants"))[0] ?? ""));
+  registry.prepare("UPDATE sessions SET in_place_folder = ?").run(project);
+  registry.close();
+  const session = new GitWork(await created.restart(), project);
+  const { client, sessionId } = session.work;
+  const before = session.state();
+  for (const script of ["echo new > new", "git commit -qm Empty --allow-empty"]) {
+    const { turnId } = await session.turn(script);
+    const after = session.state();
+    expect(await client.request({ type: "rewind_session", sessionId, turnId }, "error")).toMatchObject({ code: "CONFLICT" });
+    expect(session.state()).toEqual(after);
+    await client.request({ type: "rewind_session", sessionId, turnId, confirm: true }, "ack");
+    expect(await client.next("session_rewound")).toHaveProperty("checkpoint");
+    expect(session.state()).toEqual(before);
+  }
+  expect(await session.rewind(await session.turn("echo changed > a"))).not.toHaveProperty("checkpoint");
+  expect(session.state()).toEqual(before);
+});
