@@ -10,15 +10,15 @@ import { BaselinePack } from "../files/workspace/baseline-pack.ts";
 import { copyBaseline, presentMode } from "../files/workspace/copy-baseline.ts";
 import { keptFileHashes, relinkKeptFiles } from "../files/workspace/kept-files.ts";
 import { removeFile } from "../files/workspace/staged-restore.ts";
-import { statWorkspaceEntry, writeWorkspaceFile } from "../files/workspace/workspace.ts";
-import { nullIfMissing, nullIfOutside, openInside } from "../files/workspace/workspace-path.ts";
+import { statWorkspaceEntry } from "../files/workspace/workspace.ts";
+import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 import { writeVersion } from "../files/workspace/write-version.ts";
 import { MemoryFile } from "./agent/memory-file.ts";
 import { copyTranscripts } from "./agent/transcript-files.ts";
 import { creationEntry } from "./audited-session.ts";
 import type { InitialScope } from "./credential-scope.ts";
 import { ForkedLog } from "./forking/forked-log.ts";
-import { forkedSource, forkRepository } from "./forking/forked-repository.ts";
+import { forkEarlierRepository, forkedSource, forkRepository } from "./forking/forked-repository.ts";
 import { GitError } from "./git/git.ts";
 import type { SessionGit } from "./git/session-git.ts";
 import type { HistoryService } from "./history/history-service.ts";
@@ -44,8 +44,13 @@ export interface SessionForkerOptions {
   git: SessionGit;
 }
 
-/** Rules by which a clone ignores attachments and copied files, and the maximum size that is copied of them. */
-const [EXCLUDE, EXCLUDE_BYTES] = [".git/info/exclude", 1024 * 1024];
+/** The state of the original that a fork gets. */
+interface ForkPoint {
+  readonly untilSeq: number;
+  /** ID of a checkpoint that was taken for the fork; null if there is none. The log names it only if it differs from the one before. */
+  readonly present: string | null;
+}
+
 const PAGE_EVENTS = 1000;
 const CHANGES_CONVERSATION: ReadonlySet<DurableEvent["type"]> = new Set(["turn_started", "session_rewound"]);
 
@@ -64,7 +69,8 @@ export class SessionForker {
   async fork(call: SessionCall, { seq, name }: Fork, keep: (record: SessionRecord) => Statement[]): Promise<Session> {
     const source = call.session;
     const { tenantId } = call.membership;
-    if (seq === undefined) await this.#takeCheckpoint(tenantId, source);
+    // Files may have changed since the last turn.
+    const present = seq === undefined && !source.isBusy ? await this.#takeCheckpoint(tenantId, source) : null;
     const untilSeq = seq ?? source.log.committedSeq;
     if (untilSeq > source.log.committedSeq)
       throw invalidField("/seq", `must not exceed ${source.log.committedSeq}, the last event of the session`);
@@ -82,27 +88,26 @@ export class SessionForker {
         creationEntry(call.origin, record, source.record.id),
         ...storeServers(record.id),
       ],
-      (record, log) => this.#fill(tenantId, source, untilSeq, Object.assign(record, { source: sourceOf(record) }), log),
+      (record, log) => this.#fill(tenantId, source, { untilSeq, present }, Object.assign(record, { source: sourceOf(record) }), log),
       keep,
     );
     return this.#options.sessions.announceCreation(call, fork);
   }
 
-  /** Records the changes since the last turn of an idle session. If that fails, the fork gets the newest checkpoint of the log. */
-  async #takeCheckpoint(tenantId: string, source: SessionRuntime): Promise<void> {
-    const { state = "ready" } = source.record.source ?? source.record.repository ?? {};
-    if (source.isBusy || state !== "ready") return;
-    if ((await statWorkspaceEntry(workspaceOf(this.#options.storage.layout, source.record), ".git")) === null) return;
-    await this.#options.git.checkpoints.take(tenantId, source).catch((error: unknown) => {
+  /** Returns the ID of a checkpoint of the present state; null if the workspace is no repository, or git fails. */
+  async #takeCheckpoint(tenantId: string, source: SessionRuntime): Promise<string | null> {
+    if ((await statWorkspaceEntry(workspaceOf(this.#options.storage.layout, source.record), ".git")) === null) return null;
+    const checkpoint = await this.#options.git.checkpoints.take(tenantId, source).catch((error: unknown) => {
       if (!(error instanceof GitError)) throw error;
     });
     await source.log.whenCommitted(source.log.lastSeq);
+    return checkpoint?.id ?? null;
   }
 
   async #fill(
     tenantId: string,
     source: SessionRuntime,
-    untilSeq: number,
+    { untilSeq, present }: ForkPoint,
     record: SessionRecord,
     log: SessionLog,
   ): Promise<ReadTurn | null> {
@@ -120,7 +125,8 @@ export class SessionForker {
     }
     const { status, inputTokens, outputTokens, cost } = copied.totals;
     Object.assign(record, { status, inputTokens, outputTokens, cost, lastSeq: log.lastSeq });
-    const left = await this.#restoreCheckpoint(tenantId, source.record, record, copied);
+    if (present !== null && (copied.newest?.id ?? present) === present) copied.setNewest(present);
+    const left = await this.#restoreCheckpoint(tenantId, source, record, copied);
     await this.#copyFiles(source.record, record.id, copied, (path) => left?.has(path) ?? true);
     await copyTranscripts(this.#options.storage.layout, source.record.id, record.id, copied.turnIds);
     if (copied.openTurn === null && mayReadAgentFiles(record, source.record)) await this.#offerAgentSession(source, untilSeq, record.id);
@@ -144,20 +150,20 @@ export class SessionForker {
   }
 
   /** Returns the paths that file versions have to restore; null for all. @throws GatewayError CONFLICT if git fails */
-  async #restoreCheckpoint(tenantId: string, original: SessionRecord, fork: SessionRecord, log: ForkedLog): Promise<Set<string> | null> {
+  async #restoreCheckpoint(tenantId: string, source: SessionRuntime, fork: SessionRecord, log: ForkedLog): Promise<Set<string> | null> {
     const { storage, git } = this.#options;
-    if (log.newest === null) return null;
-    const baseline = await new BaselinePack(storage.layout, original.id).readIndex();
-    const versioned = [...new Set([...baseline.keys(), ...log.files.map(({ path }) => path)])];
-    const onRestored = async () => {
-      const rules = await openInside(workspaceOf(storage.layout, original), EXCLUDE).catch(nullIfOutside);
-      if (rules !== null) await writeWorkspaceFile(storage.layout.workspace(fork.id), EXCLUDE, await rules.read(EXCLUDE_BYTES));
-    };
+    const original = source.record;
+    const options = { git, layout: storage.layout, tenantId, original, fork, checkpoints: [...log.checkpoints.keys()] };
     try {
-      return await forkRepository(
-        { git, tenantId, original, fork, checkpoints: [...log.checkpoints.keys()], newest: log.newest, onRestored },
-        versioned,
-      );
+      if (log.newest !== null) {
+        const baseline = await new BaselinePack(storage.layout, original.id).readIndex();
+        const left = await forkRepository(options, log.newest, [...new Set([...baseline.keys(), ...log.files.map(({ path }) => path)])]);
+        if (left !== null) return left;
+      }
+      // A new clone would have newer commits of the origin, which the files of the fork would seem to revert.
+      const later = (original.source ?? original.repository) === null ? null : await this.#takeCheckpoint(tenantId, source);
+      if (later !== null) await forkEarlierRepository(options, later, log.time);
+      return null;
     } catch (error) {
       throw error instanceof GitError ? new GatewayError("CONFLICT", `The repository cannot be forked. ${error.message}`) : error;
     }

@@ -23,9 +23,16 @@ export class ForkedLog {
   openTurn: ReadTurn | null = null;
   /** The skipped paths of all checkpoints, by their IDs. */
   readonly checkpoints = new Map<string, readonly string[]>();
+  /** Null if no checkpoint describes the workspace. */
   newest: NewestCheckpoint | null = null;
+  /** Time whose files the workspace has, in Unix milliseconds; 0 before the first turn. */
+  time = 0;
+  readonly #startTimes = new Map<string, number>();
 
   add(event: DurableEvent): void {
+    if (event.type === "turn_started") this.#startTimes.set(event.turnId, event.ts);
+    if (event.type === "session_rewound") this.time = this.#startTimes.get(event.fromTurnId) ?? this.time;
+    else if (this.openTurn !== null || event.type === "turn_started") this.time = event.ts;
     if (isCounted(event.type)) this.totals = addEvent(this.totals, event as CountedEvent);
     this.openTurn = trackTurn(this.openTurn, event);
     if (event.type === "turn_started") this.turnIds.push(event.turnId);
@@ -34,8 +41,11 @@ export class ForkedLog {
       this.newest?.changed.add(event.path);
     }
     if (event.type === "checkpoint.created") this.checkpoints.set(event.checkpoint, event.skipped?.map(({ path }) => path) ?? []);
-    if ((event.type === "checkpoint.created" || event.type === "session_rewound") && event.checkpoint !== undefined) {
-      this.newest = { id: event.checkpoint, skipped: this.checkpoints.get(event.checkpoint) ?? [], changed: new Set() };
-    }
+    if (event.type === "checkpoint.created" || event.type === "session_rewound") this.setNewest(event.checkpoint);
+  }
+
+  /** Records that the workspace has the state of a checkpoint; undefined for a state that has none. */
+  setNewest(id: string | undefined): void {
+    this.newest = id === undefined ? null : { id, skipped: this.checkpoints.get(id) ?? [], changed: new Set() };
   }
 }

@@ -1,26 +1,33 @@
 import { link, mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { SessionSource } from "../../../generated/gateway/types.ts";
-import type { CheckpointStore } from "../git/checkpoints.ts";
+import type { Layout } from "../../core/storage/layout.ts";
+import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { nullIfOutside, openInside } from "../../files/workspace/workspace-path.ts";
+import { adoptSessionBranch } from "../git/adopt-branch.ts";
+import type { Checkpoint, CheckpointStore } from "../git/checkpoints.ts";
 import { expectSuccess, Git } from "../git/git.ts";
 import { sessionBranch } from "../git/session-branch.ts";
 import type { SessionGit } from "../git/session-git.ts";
 import type { SessionRecord } from "../session-record.ts";
+import { workspaceOf } from "../workspace-of.ts";
+import { earlierHead } from "./earlier-head.ts";
 import type { NewestCheckpoint } from "./forked-log.ts";
 
 /** Files with objects, below `objects`. Temporary ones have other names. */
 const OBJECT_FILE = /^([0-9a-f]{2}\/[0-9a-f]{38}|pack\/pack-[0-9a-f]{40}\.(pack|idx))$/;
 
+/** Rules by which a clone ignores attachments and copied files, and the maximum size that is copied of them. */
+const [EXCLUDE, EXCLUDE_BYTES] = [".git/info/exclude", 1024 * 1024];
+
 export interface RepositoryFork {
   readonly git: SessionGit;
+  readonly layout: Layout;
   readonly tenantId: string;
   readonly original: SessionRecord;
   readonly fork: SessionRecord;
   /** IDs of all checkpoints that the fork's log names. */
   readonly checkpoints: readonly string[];
-  readonly newest: NewestCheckpoint;
-  /** Called when the repository exists, before git is asked which files it ignores. */
-  readonly onRestored: () => Promise<void>;
 }
 
 /** Returns the source of a fork, which has its own branch and repeats the set-up. Pure. */
@@ -35,33 +42,63 @@ export function forkedSource({ repositoryId, kind, name, ref, includeUncommitted
  * @returns those of the paths that the checkpoint does not describe; null if the store lacks the checkpoint
  * @throws GitError
  */
-export async function forkRepository(options: RepositoryFork, versioned: readonly string[]): Promise<Set<string> | null> {
-  const { git, tenantId, original, fork, newest } = options;
-  const from = await git.checkpoints.storeOf(tenantId, original);
-  const checkpoint = await from.read(newest.id);
-  if (checkpoint === null) return null;
-  const to = await git.checkpoints.storeOf(tenantId, fork);
-  await copyStore(from, to, options.checkpoints);
-  await git.checkpoints.restore(tenantId, fork, newest.id);
-  await options.onRestored();
-  const restored = new Set((await to.git.text(["ls-tree", "-r", "-z", "--name-only", checkpoint.tree])).split("\0"));
+export async function forkRepository(
+  options: RepositoryFork,
+  newest: NewestCheckpoint,
+  versioned: readonly string[],
+): Promise<Set<string> | null> {
+  const restoredFrom = await restoreInFork(options, newest.id);
+  if (restoredFrom === null) return null;
+  const { store, checkpoint } = restoredFrom;
+  const restored = new Set((await store.git.text(["ls-tree", "-r", "-z", "--name-only", checkpoint.tree])).split("\0"));
   const isSkipped = (path: string) => newest.skipped.some((skipped) => path === skipped || path.startsWith(`${skipped}/`));
   const wanted = new Set(versioned.filter((path) => newest.changed.has(path) || isSkipped(path)));
   const absent = versioned.filter((path) => !restored.has(path) && !wanted.has(path) && !isBelow(restored, path));
-  const branch = checkpoint.branch === original.source?.branch ? fork.source?.branch : undefined;
-  if (absent.length === 0 && branch === undefined) return wanted;
-  // The gateway has just created the repository, so its configuration names no programs.
-  await git.sandboxes.use(tenantId, fork, {}, async ({ sandbox, workspace }) => {
-    const inside = new Git(sandbox, workspace);
-    if (branch !== undefined) await inside.bytes(["branch", "--move", "--", branch]);
-    if (absent.length === 0) return;
-    // Files that git does not ignore were deleted before the checkpoint. The prefix turns off pathspec magic.
-    const input = absent.map((path) => `./${path}\0`).join("");
-    const { output, ...exit } = await inside.run(["check-ignore", "--no-index", "--stdin", "-z"], { input });
-    if (exit.exitCode !== 1) expectSuccess(exit);
-    for (const path of output.toString().split("\0").slice(0, -1)) wanted.add(path.slice(2));
-  });
+  if (absent.length === 0) return wanted;
+  // Files that git does not ignore were deleted before the checkpoint. The prefix turns off pathspec magic.
+  const input = absent.map((path) => `./${path}\0`).join("");
+  const { output, ...exit } = await inFork(options, (git) => git.run(["check-ignore", "--no-index", "--stdin", "-z"], { input }));
+  if (exit.exitCode !== 1) expectSuccess(exit);
+  for (const path of output.toString().split("\0").slice(0, -1)) wanted.add(path.slice(2));
   return wanted;
+}
+
+/**
+ * Gives a fork the repository as of a time that has no checkpoint, without uncommitted changes. File versions have those.
+ *
+ * @param later ID of a later checkpoint
+ * @param time in Unix milliseconds
+ * @throws GitError
+ */
+export async function forkEarlierRepository(options: RepositoryFork, later: string, time: number): Promise<void> {
+  const restoredFrom = await restoreInFork(options, later);
+  if (restoredFrom === null) return;
+  const { store, checkpoint } = restoredFrom;
+  const head = checkpoint.head && (await earlierHead(store.git, workspaceOf(options.layout, options.original), checkpoint.head, time));
+  await inFork(options, async (git) => {
+    await git.bytes(["reset", "--quiet", "--hard", ...(head === null ? [] : [head])]);
+    await git.bytes(["clean", "--quiet", "--force", "-d"]);
+  });
+}
+
+/** Returns null if the store of the original lacks the checkpoint. */
+async function restoreInFork(options: RepositoryFork, id: string): Promise<{ store: CheckpointStore; checkpoint: Checkpoint } | null> {
+  const { git, layout, tenantId, original, fork } = options;
+  const from = await git.checkpoints.storeOf(tenantId, original);
+  const checkpoint = await from.read(id);
+  if (checkpoint === null) return null;
+  const store = await git.checkpoints.storeOf(tenantId, fork);
+  await copyStore(from, store, [...options.checkpoints, id]);
+  await git.checkpoints.restore(tenantId, fork, id);
+  const rules = await openInside(workspaceOf(layout, original), EXCLUDE).catch(nullIfOutside);
+  if (rules !== null) await writeWorkspaceFile(layout.workspace(fork.id), EXCLUDE, await rules.read(EXCLUDE_BYTES));
+  await adoptSessionBranch(git.sandboxes, tenantId, fork, checkpoint.branch);
+  return { store, checkpoint };
+}
+
+/** Runs git on the workspace of a fork. The gateway has just created the repository, so its configuration names no programs. */
+function inFork<Result>({ git, tenantId, fork }: RepositoryFork, work: (git: Git) => Promise<Result>): Promise<Result> {
+  return git.sandboxes.use(tenantId, fork, {}, ({ sandbox, workspace }) => work(new Git(sandbox, workspace)));
 }
 
 /** Whether a path lies behind a file, a link or a submodule of a tree. */

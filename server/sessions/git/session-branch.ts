@@ -1,6 +1,11 @@
 /** Maximum length of the part of a branch that comes from a name. */
 const MAX_NAME_LENGTH = 40;
 
+/** Whether a branch is that of some session. */
+export function isSessionBranch(branch: string): boolean {
+  return /^diminuendo\/[a-z0-9-]+-[0-9a-f]{8}$/.test(branch);
+}
+
 /**
  * Returns the branch of a session with a registered repository. Pure.
  *

@@ -22,16 +22,8 @@ export const ARCHIVE_LIMITS: ArchiveLimits = LIMITS;
 /** Lists that an import only reports. They differ between gateways until people have joined. */
 const REPORTED: ReadonlySet<string> = new Set([listEntry("members"), listEntry("credentials")]);
 
-/** Packs of checkpoints. Their bytes depend on how git has stored the objects; the IDs in `session.json` identify their content. */
-const PACK = /^sessions\/[^/]+\/checkpoints\.pack$/;
-/** Files by which a repository runs programs, or reads other folders. */
-const GIT_SETTINGS =
-  /(^|\/)\.git(\/(modules\/.+\/|worktrees\/[^/]+\/)?(config|config\.worktree|commondir|hooks\/.*|objects\/info\/(http-)?alternates))?$/i;
-
-/** Whether a file of a workspace configures git. Archives do not carry these. */
-export function isGitSetting(path: string): boolean {
-  return GIT_SETTINGS.test(path);
-}
+/** Folder of the session whose checkpoints or repository an entry holds. */
+const GIT_ENTRY = /^(sessions\/[^/]+\/)(checkpoints\.pack$|workspace\/\.git\/)/;
 
 /** Returns the path at which the pack of an imported session waits until its store receives it. */
 export function waitingPack(layout: Layout, sessionId: string): string {
@@ -63,8 +55,11 @@ export function sessionEntries(sessionId: string) {
 /** Returns the hash by which the contents of two archives are compared. */
 export function contentHashOf(entries: readonly ArchiveEntry[]): string {
   const digest = createHash("sha256");
+  const names = new Set(entries.map(({ name }) => name));
+  // These bytes depend on how git has stored the objects. The IDs of the checkpoints in `session.json` identify their content.
+  const isStoredByGit = (name: string) => names.has(`${GIT_ENTRY.exec(name)?.[1]}checkpoints.pack`);
   for (const { name, hash, executable } of entries) {
-    if (!REPORTED.has(name) && !PACK.test(name)) digest.update(`${hash} ${executable ? "x" : "-"} ${name}\0`);
+    if (!REPORTED.has(name) && !isStoredByGit(name)) digest.update(`${hash} ${executable ? "x" : "-"} ${name}\0`);
   }
   return digest.digest("hex");
 }

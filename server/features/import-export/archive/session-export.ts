@@ -18,6 +18,7 @@ import type { StoredTotals } from "../../../core/storage/session-totals.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { BaselinePack } from "../../../files/workspace/baseline-pack.ts";
 import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
+import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type ReadTurn, trackTurn } from "../../../sessions/state/open-turn.ts";
 import { workspaceOf } from "../../../sessions/workspace-of.ts";
@@ -43,6 +44,9 @@ export interface SessionExportOptions {
 }
 
 const NOT_CLONED = "The session was exported before its repository was cloned.";
+const ALTERNATES = ".git/objects/info/alternates";
+/** The file by which a clone ignores attachments and copied files, and its folder. */
+const IGNORE_RULES: ReadonlySet<string> = new Set([".git/info", ".git/info/exclude"]);
 /** Number of events that are read at once. Each may have `eventBytes`. */
 const PAGE_EVENTS = 256;
 /** Events as lines. SQLite joins them, because decoding and encoding each one takes a third of the time of an export. */
@@ -68,13 +72,17 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   // The gateway places them again when the agent starts.
   const skills = existsSync(layout.placedSkills(id)) ? await readPlacedSkills(layout, id) : [];
   if (packed !== undefined) add(names.checkpoints, readFilePieces(packed.path));
-  const skipped = new Set([...skills.map(({ folder }) => folder), ...(packed?.described.current === undefined ? [] : [".git"])]);
+  const placed = new Set(skills.map(({ folder }) => folder));
+  const isRestored = packed?.described.current !== undefined;
   const links: ArchivedLink[] = [];
   const workspace = workspaceOf(layout, record);
-  const emptyFolders = existsSync(workspace)
+  // A checkpoint replaces a repository that is useless without the mirror, or belongs to the user.
+  const isReplaced = isRestored && (record.inPlaceFolder !== null || (await statWorkspaceEntry(workspace, ALTERNATES)) !== null);
+  const isSkipped = (path: string) => placed.has(path) || (isReplaced && path.startsWith(".git/") && !IGNORE_RULES.has(path));
+  const empty = existsSync(workspace)
     ? visitWorkspace(
         workspace,
-        { skipped, prefix: names.workspace, maxFileBytes: limits.archiveEntryBytes },
+        { isSkipped, prefix: names.workspace, maxFileBytes: limits.archiveEntryBytes },
         {
           file: (path, pieces, isExecutable) => add(names.workspace + path, pieces, isExecutable),
           link: (path, target) => void links.push({ path, target }),
@@ -82,6 +90,7 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
         },
       )
     : [];
+  const emptyFolders = empty.filter((path) => !isRestored || !/^\.git(\/|$)/.test(path));
   if (record.queuedTurns > 0) tally.warn({ entry: names.session }, "The session has queued turns, which are not exported.");
   const optional = omitUndefined({ checkpoints: packed?.described, links: links.length > 0 ? links : undefined });
   add(names.session, [Buffer.from(`${JSON.stringify({ ...described(record), ...optional, emptyFolders, baseline }, null, 2)}\n`)]);

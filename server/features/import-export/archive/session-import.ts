@@ -1,3 +1,4 @@
+import { writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as validators from "../../../../generated/gateway/archive-validators.js";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
@@ -11,9 +12,10 @@ import { newRecord, type SessionRecord } from "../../../sessions/session-record.
 import { SYSTEM_USER } from "../../../sessions/state/session-state.ts";
 import type { Location } from "../tally.ts";
 import { TransferError } from "../transfer-error.ts";
-import { isGitSetting, pathDefect, sessionEntries, waitingPack } from "./archive-format.ts";
+import { pathDefect, sessionEntries, waitingPack } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
 import { eachLine } from "./file-pieces.ts";
+import { GIT_CONFIG_BYTES, harmlessConfig, isGitConfig, isGitSetting } from "./git-settings.ts";
 import type { ListedEntries } from "./listed-entries.ts";
 import { type AppendEvent, buildLog } from "./session-builder.ts";
 import { atRest, sourceAtRest } from "./session-export.ts";
@@ -141,17 +143,12 @@ class SessionImport {
       }
     };
     const { workspace } = this.#names;
-    // A checkpoint creates the repository.
-    const isTaken = (path: string) => !isGitSetting(path) && (checkpoints?.current === undefined || !/^\.git\//i.test(path));
-    for (const name of names) {
-      if (!name.startsWith(workspace) || isTaken(name.slice(workspace.length)))
-        await attempt(name, () => this.#extract(id, name, checkpoints !== undefined));
-      else if (!name.endsWith(".sample")) tally.warn({ entry: name }, "Settings and hooks of git are not imported.");
-    }
+    for (const name of names) await attempt(name, () => this.#extract(id, name, checkpoints !== undefined));
     if (checkpoints !== undefined && !names.includes(this.#names.checkpoints)) {
       tally.error({ entry: this.#names.checkpoints }, "The entry is missing from the archive.");
     }
-    for (const path of emptyFolders) {
+    // Git requires this folder, which is empty if all refs are packed.
+    for (const path of [...emptyFolders, ...(names.includes(`${workspace}.git/HEAD`) ? [".git/refs"] : [])]) {
       await attempt(this.#names.workspace + path, async () => this.#entries.makeFolder(join(staging.workspace(id), path)));
     }
     // Create all files and folders before the first link, so that no path leads through one.
@@ -180,12 +177,25 @@ class SessionImport {
     const { session, events, baseline, versions, workspace } = this.#names;
     if (name === session || name === events) return;
     checkPath(name);
-    if (name.startsWith(workspace)) return this.#entries.extract(name, join(staging.workspace(id), name.slice(workspace.length)));
+    if (name.startsWith(workspace)) return this.#extractWorkspaceFile(id, name, name.slice(workspace.length));
     if (hasPack && name === this.#names.checkpoints) return this.#entries.extract(name, waitingPack(staging, id));
     if (name === baseline) return this.#entries.extract(name, join(staging.baseline(id), "content"));
     const hash = name.slice(versions.length);
     if (!name.startsWith(versions) || !isHash(hash)) throw new TransferError("A session has no entry with this name.");
     return this.#entries.extract(name, staging.blob(id, hash), hash);
+  }
+
+  async #extractWorkspaceFile(id: string, entry: string, path: string): Promise<void> {
+    const { staging, tally } = this.#context;
+    const target = join(staging.workspace(id), path);
+    if (!isGitSetting(path)) return this.#entries.extract(entry, target);
+    if (path.endsWith(".sample")) return;
+    const text = isGitConfig(path) && (this.#entries.find(entry)?.size ?? 0) <= GIT_CONFIG_BYTES ? await this.#entries.text(entry) : null;
+    if (text === null) return tally.warn({ entry }, "Settings and hooks of git are not imported.");
+    const config = harmlessConfig(text);
+    await this.#entries.extract(entry, target);
+    await writeFile(target, config.text);
+    if (!config.isComplete) tally.warn({ entry }, "Of the settings of git, only the author, remotes and branches are imported.");
   }
 }
 

@@ -1,8 +1,9 @@
 import { closeSync, type Dirent, fstatSync, openSync, readdirSync, readlinkSync } from "node:fs";
 import { OpenFolder } from "../../../core/util/open-folder.ts";
 import { nullIfMissing, READ_ENTRY } from "../../../files/workspace/workspace-path.ts";
-import { isGitSetting, pathDefect } from "./archive-format.ts";
+import { pathDefect } from "./archive-format.ts";
 import { readPieces } from "./file-pieces.ts";
+import { GIT_CONFIG_BYTES, harmlessConfig, isGitConfig, isGitSetting } from "./git-settings.ts";
 
 /** Folders that tools fill again, and whose content depends on the machine. */
 const CACHES: ReadonlySet<string> = new Set(["node_modules", ".venv", "__pycache__", ".cache"]);
@@ -17,8 +18,8 @@ export interface WorkspaceVisitor {
 }
 
 export interface WorkspaceOptions {
-  /** Further folders that are left out without a report. */
-  readonly skipped: ReadonlySet<string>;
+  /** Whether a further file or folder is left out without a report. */
+  readonly isSkipped: (path: string) => boolean;
   /** Name prefix of the entries. */
   readonly prefix: string;
   readonly maxFileBytes: number;
@@ -45,8 +46,8 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
     }
   };
   const visitChild = (folder: OpenFolder, path: string, child: Dirent): boolean => {
-    if (child.isDirectory() && (CACHES.has(child.name) || options.skipped.has(path))) return false;
-    if (!child.isDirectory() && isGitSetting(path)) return false;
+    if (options.isSkipped(path) || (child.isDirectory() && CACHES.has(child.name))) return false;
+    if (!child.isDirectory() && isGitSetting(path) && !(child.isFile() && isGitConfig(path))) return false;
     const defect = pathDefect(options.prefix + path) ?? (child.isDirectory() ? null : visitFile(folder, path, child));
     if (defect !== null) visitor.leftOut(path, defect);
     else if (child.isDirectory()) visitFolder(() => folder.childSync(child.name), path);
@@ -67,7 +68,11 @@ export function visitWorkspace(workspace: string, options: WorkspaceOptions, vis
       const facts = fstatSync(file);
       if (!facts.isFile() || unlessMissing(() => folder.assertOpened(folder.entry(child.name), facts)) === null) return UNREADABLE;
       if (facts.size > options.maxFileBytes) return `The file exceeds the maximum size of ${options.maxFileBytes} bytes.`;
-      visitor.file(path, readPieces(file, facts.size), (facts.mode & EXECUTABLE) !== 0);
+      if (isGitConfig(path)) {
+        if (facts.size > GIT_CONFIG_BYTES) return `The file exceeds the maximum size of ${GIT_CONFIG_BYTES} bytes.`;
+        const config = Buffer.concat(Array.from(readPieces(file, facts.size), (piece) => Buffer.from(piece)));
+        visitor.file(path, [Buffer.from(harmlessConfig(config.toString()).text)], false);
+      } else visitor.file(path, readPieces(file, facts.size), (facts.mode & EXECUTABLE) !== 0);
       return null;
     } finally {
       closeSync(file);
