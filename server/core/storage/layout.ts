@@ -182,6 +182,11 @@ export class Layout {
     return join(this.session(sessionId), "checkpoints");
   }
 
+  /** Empty file that exists until the clone of an imported session is set up. */
+  pendingSetup(sessionId: string): string {
+    return join(this.session(sessionId), "pending-setup");
+  }
+
   /** Private home folder of the agent. */
   home(sessionId: string): string {
     return join(this.session(sessionId), "home");

@@ -10,7 +10,7 @@ import { completeSessions, readSessions } from "../../sessions/session-store.ts"
 import type { ArchiveExport } from "./archive/archive-export.ts";
 import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import type { PackedCheckpoints } from "./archive/session-export.ts";
-import { packCheckpoints } from "./archived-repositories.ts";
+import { packCheckpoints } from "./exported-checkpoints.ts";
 import { PARTS } from "./parts/all-parts.ts";
 import type { ExportContext } from "./parts/archive-part.ts";
 import { credentialNames, memberList } from "./parts/people.ts";

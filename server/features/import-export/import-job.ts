@@ -42,7 +42,16 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
     withArchiveThread<ArchiveImport, ImportReport>({ ...request, path }, run, async (call) => {
       const shared = needsHelper(await call("open")) ? { ...request, path } : null;
       const authorOf = (userId: string) => (keepsAuthors ? userId : by.userId);
-      const context: ImportContext = { ...run, ...input, call, authorOf, sessions: new Map(), projects: new Set(), knownEntries: [] };
+      const context: ImportContext = {
+        ...run,
+        ...input,
+        call,
+        authorOf,
+        sessions: new Map(),
+        repositoryIds: new Map(),
+        projects: new Set(),
+        knownEntries: [],
+      };
       const sessionIds = await importSessions(context, items, shared).catch(async (error: unknown) => {
         await removeUnregistered(run, tenantId);
         throw error;

@@ -5,17 +5,17 @@ import type { Statement } from "../../core/storage/requests.ts";
 import { auditedSession } from "../../sessions/audited-session.ts";
 import { type SessionRecord, toSession } from "../../sessions/session-record.ts";
 import { insertSession } from "../../sessions/session-store.ts";
-import { sessionEntries } from "./archive/archive-format.ts";
 import type { ReadSession } from "./archive/session-source.ts";
-import { unpackCheckpoints, withOwnSource } from "./archived-repositories.ts";
+import { restoreRepository, withOwnSource } from "./imported-checkpoints.ts";
 import type { ImportedItems } from "./imported-items.ts";
-import type { TransferRun, TransferServices } from "./transfer-services.ts";
+import type { ImportContext } from "./parts/archive-part.ts";
+import type { TransferServices } from "./transfer-services.ts";
 
 /**
  * Adds sessions whose folders are complete. The order is: record the intent, store files and logs, insert the rows. A session therefore
  * appears whole or not at all, and `removeUnregistered` finds every folder that a crash leaves.
  */
-export async function placeSessions(read: readonly ReadSession[], run: TransferRun, items: ImportedItems, origin: Origin) {
+export async function placeSessions(read: readonly ReadSession[], run: ImportContext, items: ImportedItems, origin: Origin) {
   const { storage, sessionStore, broadcaster, tenantId, job, staging } = run;
   const sessions = await Promise.all(read.map((session) => withOwnSource(session, run)));
   const records = sessions.flatMap(({ record }) => record ?? []);
@@ -24,9 +24,7 @@ export async function placeSessions(read: readonly ReadSession[], run: TransferR
   const statements = () => records.flatMap((record) => registration(record, job.id, origin));
   await items.begin("sessions", ids);
   await (await sessionStore()).add(tenantId, records, staging, async () => {
-    for (const { originalId, id, record, checkpoints } of sessions) {
-      if (record && checkpoints) await unpackCheckpoints(record, checkpoints, sessionEntries(originalId ?? id).checkpoints, run);
-    }
+    for (const session of sessions) await restoreRepository(session, run);
     await storage.transact({ kind: "registry", tenantId }, statements());
   });
   for (const record of records)

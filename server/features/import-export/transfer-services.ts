@@ -7,7 +7,7 @@ import type { Gateways } from "../../core/util/gateways.ts";
 import type { Uploads } from "../../files/uploads/uploads.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { RoleStore } from "../../identity/people/roles/role-store.ts";
-import type { Checkpoints } from "../../sessions/git/checkpoints.ts";
+import type { SessionGit } from "../../sessions/git/session-git.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { SessionOperation } from "../../sessions/owners/owner-calls.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
@@ -16,6 +16,7 @@ import type { RoomTransfer } from "../rooms/room-transfer.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import type { SkillsService } from "../skills/skills-service.ts";
 import type { ArchiveThreadOptions } from "./archive/archive-thread.ts";
+import type { ExportedState } from "./exported-checkpoints.ts";
 import type { SessionStore } from "./session-store.ts";
 
 /** The parts of the gateway that exports read and imports write. */
@@ -27,9 +28,9 @@ export interface TransferServices {
   readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage">;
   readonly catalogue: Pick<AgentCatalogue, "check" | "defaultType" | "pricing">;
   readonly directory: Pick<SessionDirectory, "find" | "openTenant" | "recovery">;
-  readonly checkpoints: Pick<Checkpoints, "storeOf" | "restore">;
-  /** Takes a checkpoint on the gateway that owns a session. Its ID is null if the workspace is no repository. */
-  readonly takeCheckpoint: SessionOperation<object, { current: string | null }>;
+  readonly git: SessionGit;
+  /** Takes a checkpoint on the gateway that owns a session. */
+  readonly takeCheckpoint: SessionOperation<object, ExportedState>;
   readonly broadcaster: Pick<Broadcaster, "announceEverywhere">;
   readonly configStore: Pick<ConfigStore, "tenant" | "mayHaveEntries">;
   readonly members: Pick<MemberDirectory, "current" | "list">;

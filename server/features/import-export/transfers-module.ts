@@ -1,13 +1,12 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { People } from "../../identity/people/people-module.ts";
-import { GitError } from "../../sessions/git/git.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Automations } from "../automations/automations.ts";
 import type { RoomDirectory } from "../rooms/room-directory.ts";
 import { RoomTransfer } from "../rooms/room-transfer.ts";
 import type { Settings } from "../settings/settings-module.ts";
 import type { SkillsService } from "../skills/skills-service.ts";
+import { takeExportedState } from "./exported-checkpoints.ts";
 import type { SessionStore } from "./session-store.ts";
 import { TransferJobs } from "./transfer-jobs.ts";
 import type { TransferServices } from "./transfer-services.ts";
@@ -31,14 +30,10 @@ export function transfersModule(
     uploads,
     catalogue,
     directory,
-    checkpoints: git.checkpoints,
-    takeCheckpoint: owners.define("exports.checkpoint", async (session, { tenantId }, signal) => {
-      const checkpoint = await git.checkpoints.take(tenantId, session, signal).catch((error: unknown) => {
-        throw error instanceof GitError ? new GatewayError("CONFLICT", error.message) : error;
-      });
-      await session.log.whenCommitted(session.log.lastSeq);
-      return { current: checkpoint?.id ?? null };
-    }),
+    git,
+    takeCheckpoint: owners.define("exports.checkpoint", (session, { tenantId }, signal) =>
+      takeExportedState(git, tenantId, session, signal),
+    ),
     broadcaster,
     configStore,
     members,

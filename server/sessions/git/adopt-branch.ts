@@ -10,8 +10,15 @@ import { isSessionBranch } from "./session-branch.ts";
  * @param current the branch that is checked out; null if HEAD is detached
  * @throws GitError
  */
-export async function adoptSessionBranch(sandboxes: GitSandboxes, tenantId: string, record: SessionRecord, current: string | null): Promise<void> {
+export async function adoptSessionBranch(
+  sandboxes: GitSandboxes,
+  tenantId: string,
+  record: SessionRecord,
+  current: string | null,
+): Promise<void> {
   const { source } = record;
   if (source === null || current === null || current === source.branch || !isSessionBranch(current)) return;
-  await sandboxes.use(tenantId, record, {}, ({ sandbox, workspace }) => new Git(sandbox, workspace).bytes(["branch", "-M", "--", source.branch]));
+  await sandboxes.use(tenantId, record, {}, ({ sandbox, workspace }) =>
+    new Git(sandbox, workspace).bytes(["branch", "-M", "--", source.branch]),
+  );
 }

@@ -32,6 +32,8 @@ import { visitWorkspace } from "./workspace-export.ts";
 export interface PackedCheckpoints {
   readonly path: string;
   readonly described: ArchivedCheckpoints;
+  /** Branches and stash of the workspace that the checkpoints may lack. */
+  readonly otherRefs: readonly string[];
 }
 
 export interface SessionExportOptions {
@@ -78,6 +80,9 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   const workspace = workspaceOf(layout, record);
   // A checkpoint replaces a repository that is useless without the mirror, or belongs to the user.
   const isReplaced = isRestored && (record.inPlaceFolder !== null || (await statWorkspaceEntry(workspace, ALTERNATES)) !== null);
+  if (isReplaced && packed.otherRefs.length > 0) {
+    tally.warn({ entry: names.checkpoints }, `Only the branch that is checked out is exported, and not: ${packed.otherRefs.join(", ")}.`);
+  }
   const isSkipped = (path: string) => placed.has(path) || (isReplaced && path.startsWith(".git/") && !IGNORE_RULES.has(path));
   const empty = existsSync(workspace)
     ? visitWorkspace(

@@ -24,6 +24,8 @@ export interface ImportContext extends TransferRun, ImportInput {
   readonly authorOf: (userId: string) => string;
   /** IDs of the archive's sessions that the tenant has now, or would have after a dry run, by their IDs in the archive. */
   readonly sessions: Map<string, string>;
+  /** IDs under which the tenant has registered the locations of the archive's repositories, by their IDs in the archive. */
+  readonly repositoryIds: Map<string, string>;
   /** Projects that a dry run would have added. */
   readonly projects: Set<string>;
   /** Entries that items refer to. */

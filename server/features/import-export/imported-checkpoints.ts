@@ -1,0 +1,85 @@
+import { createReadStream, existsSync } from "node:fs";
+import { rm, writeFile } from "node:fs/promises";
+import type { Readable } from "node:stream";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { ArchivedCheckpoints } from "../../../generated/gateway/types.ts";
+import { adoptSessionBranch } from "../../sessions/git/adopt-branch.ts";
+import { expectSuccess, type Git, GitError } from "../../sessions/git/git.ts";
+import { isSessionBranch, sessionBranch } from "../../sessions/git/session-branch.ts";
+import type { SessionRecord } from "../../sessions/session-record.ts";
+import { sessionEntries, waitingPack } from "./archive/archive-format.ts";
+import { hasRoom } from "./archive/disk-room.ts";
+import type { ReadSession } from "./archive/session-source.ts";
+import type { ImportContext } from "./parts/archive-part.ts";
+import type { TransferRun } from "./transfer-services.ts";
+
+/** Drops the source of an imported session unless the tenant has that repository. Gives the session its own branch. */
+export async function withOwnSource(
+  session: ReadSession,
+  { storage, tenantId, tally, repositoryIds }: ImportContext,
+): Promise<ReadSession> {
+  const { record, originalId } = session;
+  if (!record?.source) return session;
+  const repositoryId = repositoryIds.get(record.source.repositoryId) ?? record.source.repositoryId;
+  const sql = "SELECT kind FROM repositories WHERE id = ?";
+  const [row] = await storage.query<{ kind: string }>({ kind: "registry", tenantId }, sql, [repositoryId]);
+  if (row === undefined) {
+    const message = "The repository of the session is not registered here. The session keeps its history, but cannot push or deliver it.";
+    tally.warn({ entry: sessionEntries(originalId ?? record.id).session }, message);
+    return { ...session, record: { ...record, source: null } };
+  }
+  // The session may push to its branch, so an archive must not choose one, and a copy must not share that of its original.
+  const isOwn = isSessionBranch(record.source.branch) && record.source.branch.endsWith(record.id.slice(0, 8));
+  const branch = isOwn ? record.source.branch : sessionBranch(record.name, record.id);
+  return { ...session, record: { ...record, source: { ...record.source, repositoryId, kind: row.kind, branch } } };
+}
+
+/** Restores the repository of an imported session whose folder is in place. Its next turn sets the clone up. Reports a bad pack. */
+export async function restoreRepository({ originalId, id, record, checkpoints }: ReadSession, run: TransferRun): Promise<void> {
+  if (record === null) return;
+  const { layout } = run.storage;
+  const pack = waitingPack(layout, id);
+  try {
+    // If the pack is missing, the thread has reported why.
+    if (checkpoints !== undefined && existsSync(pack)) await unpack(record, checkpoints, pack, run);
+  } catch (error) {
+    if (!(error instanceof GitError)) throw error;
+    const entry = sessionEntries(originalId ?? id).checkpoints;
+    run.tally.error({ entry }, `The session has its files, but not its repository. ${error.message}`);
+  } finally {
+    if (checkpoints !== undefined) await rm(pack, { force: true });
+  }
+  if ((record.source ?? record.repository)?.state === "ready") await writeFile(layout.pendingSetup(id), "");
+}
+
+async function unpack(record: SessionRecord, { ids, current, base }: ArchivedCheckpoints, pack: string, run: TransferRun): Promise<void> {
+  const { git, tenantId, signal } = run;
+  const store = await git.checkpoints.storeOf(tenantId, record);
+  await store.receive(createReadStream(pack), ids, signal);
+  if (base !== undefined) await store.git.bytes(["update-ref", "refs/base", `${base}^{commit}`]);
+  if (current === undefined) return;
+  const checkpoint = await store.read(current);
+  if (checkpoint === null) throw new GitError("The archive lacks its current checkpoint.");
+  for (const tree of new Set([checkpoint.tree, checkpoint.index])) await checkSize(store.git, tree, run);
+  await git.checkpoints.restore(tenantId, record, current, signal);
+  await adoptSessionBranch(git.sandboxes, tenantId, record, checkpoint.branch);
+}
+
+/** Checks a tree before it is written: a small pack can describe any number of files. @throws GitError */
+async function checkSize(store: Git, tree: string, { storage, limits, signal }: TransferRun): Promise<void> {
+  let [entries, bytes] = [0, 0];
+  const measure = async (output: Readable) => {
+    let begun = "";
+    for await (const text of output.setEncoding("latin1")) {
+      const sizes = `${begun}${text}`.split("\n");
+      begun = sizes.pop() ?? "";
+      entries += sizes.length;
+      for (const size of sizes) bytes += Number(size) || 0;
+      if (entries > limits.archiveEntries || bytes > LIMITS.cloneBytes) {
+        throw new GitError(`Its checkpoint exceeds the maximum of ${limits.archiveEntries} files or ${LIMITS.cloneBytes} bytes.`);
+      }
+    }
+  };
+  expectSuccess(await store.read(["ls-tree", "-r", "-t", "--format=%(objectsize)", tree], { signal }, measure));
+  if (!hasRoom(storage.layout.files, bytes)) throw new GitError("The disk has no room for its checkpoint.");
+}
