@@ -11,6 +11,7 @@ const FILES = await Promise.all([
   import("./commands/mcp.ts"),
   import("./commands/sessions.ts"),
   import("./commands/rewind.ts"),
+  import("./commands/session-changes.ts"),
   import("./commands/projects.ts"),
   import("./commands/files.ts"),
   import("./commands/uploads.ts"),

@@ -6311,21 +6311,23 @@ return errors === 0;
 }
 
 export const JournalData = validate71;
-const schema115 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"repository.created":{"description":"A repository was registered.","type":"object","properties":{},"required":[]},"repository.changed":{"description":"A repository was changed.","type":"object","properties":{},"required":[]},"repository.deleted":{"description":"A repository was deleted.","type":"object","properties":{},"required":[]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"description":"A member has created or replaced a personal credential.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"description":"A personal credential was deleted.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"description":"A member has started to sign in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"description":"A member has signed in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"description":"A member has signed out of an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","repository.created","repository.changed","repository.deleted","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
+const schema115 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.committed":{"description":"A user committed files of the workspace.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"description":"A user brought a commit into the repository's folder, or pushed it.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery, as in the event `commit.delivered`.","type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"repository.created":{"description":"A repository was registered.","type":"object","properties":{},"required":[]},"repository.changed":{"description":"A repository was changed.","type":"object","properties":{},"required":[]},"repository.deleted":{"description":"A repository was deleted.","type":"object","properties":{},"required":[]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"description":"A member has created or replaced a personal credential.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"description":"A personal credential was deleted.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"description":"A member has started to sign in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"description":"A member has signed in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"description":"A member has signed out of an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.committed","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","repository.created","repository.changed","repository.deleted","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
 const schema119 = {"description":"ID of a job, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const schema121 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
-const schema147 = {"description":"Category of a tool, for choosing an icon or applying a policy.","type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
-const schema152 = {"description":"Data of entries about sign-ins.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64}},"required":["signInId"]};
-const schema162 = {"description":"SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits.","type":"string","pattern":"^[0-9a-f]{64}$"};
-const schema163 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
-const schema169 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
-const schema174 = {"description":"Name of a key that encrypts secrets.","type":"string","minLength":1,"maxLength":64};
-const schema187 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema188 = {"description":"Cause of a run: a trigger, or a user who has started it.","type":"string","enum":["schedule","interval","event","webhook","user"]};
-const schema199 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const pattern62 = new RegExp("^[0-9a-f]{64}$");
-const pattern63 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$");
-const pattern67 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$");
+const schema122 = {"description":"Full hash of a commit or tree.","type":"string","pattern":"^[0-9a-f]{40}$"};
+const schema149 = {"description":"Category of a tool, for choosing an icon or applying a policy.","type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
+const schema154 = {"description":"Data of entries about sign-ins.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64}},"required":["signInId"]};
+const schema164 = {"description":"SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits.","type":"string","pattern":"^[0-9a-f]{64}$"};
+const schema165 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
+const schema171 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema176 = {"description":"Name of a key that encrypts secrets.","type":"string","minLength":1,"maxLength":64};
+const schema189 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema190 = {"description":"Cause of a run: a trigger, or a user who has started it.","type":"string","enum":["schedule","interval","event","webhook","user"]};
+const schema201 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const pattern47 = new RegExp("^[0-9a-f]{40}$");
+const pattern64 = new RegExp("^[0-9a-f]{64}$");
+const pattern65 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$");
+const pattern69 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$");
 
 function validate72(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6548,7 +6550,7 @@ validate72.errors = vErrors;
 return errors === 0;
 }
 
-const schema140 = {"description":"Data of entries about questions and permission requests.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"}},"required":["turnId","requestId"]};
+const schema142 = {"description":"Data of entries about questions and permission requests.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"}},"required":["turnId","requestId"]};
 
 function validate77(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6625,9 +6627,9 @@ validate77.errors = vErrors;
 return errors === 0;
 }
 
-const schema150 = {"description":"Data of entries about members.","type":"object","properties":{"role":{"description":"Role after the change.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["role"]};
-const schema151 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
-const pattern60 = new RegExp("^[a-z][a-z0-9_-]*$");
+const schema152 = {"description":"Data of entries about members.","type":"object","properties":{"role":{"description":"Role after the change.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["role"]};
+const schema153 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const pattern62 = new RegExp("^[a-z][a-z0-9_-]*$");
 
 function validate79(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6655,7 +6657,7 @@ validate79.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://proto
 return false;
 }
 else {
-if(!pattern60.test(data0)){
+if(!pattern62.test(data0)){
 validate79.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_-]*$\""}];
 return false;
 }
@@ -6679,7 +6681,7 @@ validate79.errors = vErrors;
 return errors === 0;
 }
 
-const schema153 = {"description":"Data of the entry about an accepted invitation.","type":"object","properties":{"userId":{"description":"User who became a member.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role of the new member.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"]};
+const schema155 = {"description":"Data of the entry about an accepted invitation.","type":"object","properties":{"userId":{"description":"User who became a member.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role of the new member.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"]};
 
 function validate84(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6736,7 +6738,7 @@ validate84.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://proto
 return false;
 }
 else {
-if(!pattern60.test(data1)){
+if(!pattern62.test(data1)){
 validate84.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_-]*$\""}];
 return false;
 }
@@ -6765,7 +6767,7 @@ validate84.errors = vErrors;
 return errors === 0;
 }
 
-const schema156 = {"description":"Data of entries about data in the configuration store.","type":"object","properties":{"version":{"description":"Version after the change; 1 if the data is new.","$ref":"spec://protocol/#/$defs/Count"},"revision":{"description":"Revision of the configuration store.","$ref":"spec://protocol/#/$defs/Count"}},"required":["version","revision"]};
+const schema158 = {"description":"Data of entries about data in the configuration store.","type":"object","properties":{"version":{"description":"Version after the change; 1 if the data is new.","$ref":"spec://protocol/#/$defs/Count"},"revision":{"description":"Revision of the configuration store.","$ref":"spec://protocol/#/$defs/Count"}},"required":["version","revision"]};
 
 function validate86(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6833,8 +6835,8 @@ validate86.errors = vErrors;
 return errors === 0;
 }
 
-const schema167 = {"description":"Data of entries about a notification.","type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"]};
-const schema168 = {"description":"ID of an item of an inbox, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema169 = {"description":"Data of entries about a notification.","type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"]};
+const schema170 = {"description":"ID of an item of an inbox, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate97(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6877,9 +6879,9 @@ validate97.errors = vErrors;
 return errors === 0;
 }
 
-const schema171 = {"description":"Data of entries about jobs.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"},"userId":{"description":"User on whose behalf the job runs.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type"]};
-const schema172 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
-const pattern69 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$");
+const schema173 = {"description":"Data of entries about jobs.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"},"userId":{"description":"User on whose behalf the job runs.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type"]};
+const schema174 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
+const pattern71 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$");
 
 function validate102(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6898,7 +6900,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern69.test(data0)){
+if(!pattern71.test(data0)){
 validate102.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z_]{1,50}[.][a-z_]{1,49}$\""}];
 return false;
 }
@@ -6953,11 +6955,11 @@ validate102.errors = vErrors;
 return errors === 0;
 }
 
-const schema181 = {"description":"Data of entries about issues and pull requests.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"$ref":"spec://protocol/#/$defs/GithubNumber"}},"required":["owner","repository","number"]};
-const schema182 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
-const schema183 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
-const schema184 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
-const pattern76 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
+const schema183 = {"description":"Data of entries about issues and pull requests.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"$ref":"spec://protocol/#/$defs/GithubNumber"}},"required":["owner","repository","number"]};
+const schema184 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema185 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
+const schema186 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
+const pattern78 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
 
 function validate108(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6986,7 +6988,7 @@ validate108.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://pro
 return false;
 }
 else {
-if(!pattern67.test(data0)){
+if(!pattern69.test(data0)){
 validate108.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -7020,7 +7022,7 @@ validate108.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec:
 return false;
 }
 else {
-if(!pattern76.test(data1)){
+if(!pattern78.test(data1)){
 validate108.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!\\.\\.?$)[A-Za-z0-9._-]+$\""}];
 return false;
 }
@@ -7072,7 +7074,7 @@ validate108.errors = vErrors;
 return errors === 0;
 }
 
-const schema189 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
+const schema191 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
 
 function validate112(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7115,8 +7117,8 @@ validate112.errors = vErrors;
 return errors === 0;
 }
 
-const schema194 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"]};
-const schema195 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
+const schema196 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"]};
+const schema197 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
 
 function validate117(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7137,7 +7139,7 @@ validate117.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://prot
 return false;
 }
 if(!(((data0 === "tenant") || (data0 === "sessions")) || (data0 === "session"))){
-validate117.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema195.enum},message:"must be equal to one of the allowed values"}];
+validate117.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema197.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -7182,7 +7184,7 @@ validate117.errors = vErrors;
 return errors === 0;
 }
 
-const schema197 = {"description":"Data of entries about completed exports and imports.","type":"object","properties":{"errors":{"description":"Number of problems with the severity `error`.","$ref":"spec://protocol/#/$defs/Count"}},"required":["errors"]};
+const schema199 = {"description":"Data of entries about completed exports and imports.","type":"object","properties":{"errors":{"description":"Number of problems with the severity `error`.","$ref":"spec://protocol/#/$defs/Count"}},"required":["errors"]};
 
 function validate119(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7230,7 +7232,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate71.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -7544,12 +7546,37 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["session.settings_changed"] !== undefined){
-let data14 = data["session.settings_changed"];
+if(data["session.committed"] !== undefined){
+let data14 = data["session.committed"];
 const _errs35 = errors;
 if(errors === _errs35){
-if(!(data14 && typeof data14 == "object" && !Array.isArray(data14))){
-validate71.errors = [{instancePath:instancePath+"/session.settings_changed",schemaPath:"#/properties/session.settings_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data14 && typeof data14 == "object" && !Array.isArray(data14)){
+let missing5;
+if((data14.commit === undefined) && (missing5 = "commit")){
+validate71.errors = [{instancePath:instancePath+"/session.committed",schemaPath:"#/properties/session.committed/required",keyword:"required",params:{missingProperty: missing5},message:"must have required property '"+missing5+"'"}];
+return false;
+}
+else {
+if(data14.commit !== undefined){
+let data15 = data14.commit;
+const _errs38 = errors;
+if(errors === _errs38){
+if(typeof data15 === "string"){
+if(!pattern47.test(data15)){
+validate71.errors = [{instancePath:instancePath+"/session.committed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+return false;
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/session.committed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/session.committed",schemaPath:"#/properties/session.committed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7559,21 +7586,99 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["session.queue_changed"] !== undefined){
-let data15 = data["session.queue_changed"];
-const _errs37 = errors;
-if(errors === _errs37){
-if(data15 && typeof data15 == "object" && !Array.isArray(data15)){
-if(data15.turnId !== undefined){
-let data16 = data15.turnId;
-const _errs39 = errors;
+if(data["session.delivered"] !== undefined){
+let data16 = data["session.delivered"];
 const _errs40 = errors;
-if(typeof data16 === "string"){
-func3(data16, data15, "turnId");
-}
 if(errors === _errs40){
-if(typeof data16 === "string"){
-if(!pattern0.test(data16)){
+if(data16 && typeof data16 == "object" && !Array.isArray(data16)){
+let missing6;
+if(((data16.commit === undefined) && (missing6 = "commit")) || ((data16.how === undefined) && (missing6 = "how"))){
+validate71.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/required",keyword:"required",params:{missingProperty: missing6},message:"must have required property '"+missing6+"'"}];
+return false;
+}
+else {
+if(data16.commit !== undefined){
+let data17 = data16.commit;
+const _errs42 = errors;
+const _errs43 = errors;
+if(errors === _errs43){
+if(typeof data17 === "string"){
+if(!pattern47.test(data17)){
+validate71.errors = [{instancePath:instancePath+"/session.delivered/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
+return false;
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/session.delivered/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid13 = _errs42 === errors;
+}
+else {
+var valid13 = true;
+}
+if(valid13){
+if(data16.how !== undefined){
+let data18 = data16.how;
+const _errs45 = errors;
+if(typeof data18 !== "string"){
+validate71.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((data18 === "branch") || (data18 === "merge")) || (data18 === "apply")) || (data18 === "push"))){
+validate71.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema115.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid13 = _errs45 === errors;
+}
+else {
+var valid13 = true;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs40 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["session.settings_changed"] !== undefined){
+let data19 = data["session.settings_changed"];
+const _errs47 = errors;
+if(errors === _errs47){
+if(!(data19 && typeof data19 == "object" && !Array.isArray(data19))){
+validate71.errors = [{instancePath:instancePath+"/session.settings_changed",schemaPath:"#/properties/session.settings_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs47 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["session.queue_changed"] !== undefined){
+let data20 = data["session.queue_changed"];
+const _errs49 = errors;
+if(errors === _errs49){
+if(data20 && typeof data20 == "object" && !Array.isArray(data20)){
+if(data20.turnId !== undefined){
+let data21 = data20.turnId;
+const _errs51 = errors;
+const _errs52 = errors;
+if(typeof data21 === "string"){
+func3(data21, data20, "turnId");
+}
+if(errors === _errs52){
+if(typeof data21 === "string"){
+if(!pattern0.test(data21)){
 validate71.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7583,32 +7688,32 @@ validate71.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",
 return false;
 }
 }
-var valid11 = _errs39 === errors;
+var valid15 = _errs51 === errors;
 }
 else {
-var valid11 = true;
+var valid15 = true;
 }
-if(valid11){
-if(data15.textLength !== undefined){
-let data17 = data15.textLength;
-const _errs42 = errors;
-const _errs43 = errors;
-if(!(((typeof data17 == "number") && (!(data17 % 1) && !isNaN(data17))) && (isFinite(data17)))){
+if(valid15){
+if(data20.textLength !== undefined){
+let data22 = data20.textLength;
+const _errs54 = errors;
+const _errs55 = errors;
+if(!(((typeof data22 == "number") && (!(data22 % 1) && !isNaN(data22))) && (isFinite(data22)))){
 validate71.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs43){
-if((typeof data17 == "number") && (isFinite(data17))){
-if(data17 < 0 || isNaN(data17)){
+if(errors === _errs55){
+if((typeof data22 == "number") && (isFinite(data22))){
+if(data22 < 0 || isNaN(data22)){
 validate71.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid11 = _errs42 === errors;
+var valid15 = _errs54 === errors;
 }
 else {
-var valid11 = true;
+var valid15 = true;
 }
 }
 }
@@ -7617,33 +7722,33 @@ validate71.errors = [{instancePath:instancePath+"/session.queue_changed",schemaP
 return false;
 }
 }
-var valid0 = _errs37 === errors;
+var valid0 = _errs49 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.started"] !== undefined){
-let data18 = data["turn.started"];
-const _errs45 = errors;
-if(errors === _errs45){
-if(data18 && typeof data18 == "object" && !Array.isArray(data18)){
-let missing5;
-if(((data18.turnId === undefined) && (missing5 = "turnId")) || ((data18.textLength === undefined) && (missing5 = "textLength"))){
-validate71.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing5},message:"must have required property '"+missing5+"'"}];
+let data23 = data["turn.started"];
+const _errs57 = errors;
+if(errors === _errs57){
+if(data23 && typeof data23 == "object" && !Array.isArray(data23)){
+let missing7;
+if(((data23.turnId === undefined) && (missing7 = "turnId")) || ((data23.textLength === undefined) && (missing7 = "textLength"))){
+validate71.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing7},message:"must have required property '"+missing7+"'"}];
 return false;
 }
 else {
-if(data18.turnId !== undefined){
-let data19 = data18.turnId;
-const _errs47 = errors;
-const _errs48 = errors;
-if(typeof data19 === "string"){
-func3(data19, data18, "turnId");
+if(data23.turnId !== undefined){
+let data24 = data23.turnId;
+const _errs59 = errors;
+const _errs60 = errors;
+if(typeof data24 === "string"){
+func3(data24, data23, "turnId");
 }
-if(errors === _errs48){
-if(typeof data19 === "string"){
-if(!pattern0.test(data19)){
+if(errors === _errs60){
+if(typeof data24 === "string"){
+if(!pattern0.test(data24)){
 validate71.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7653,32 +7758,32 @@ validate71.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPat
 return false;
 }
 }
-var valid14 = _errs47 === errors;
+var valid18 = _errs59 === errors;
 }
 else {
-var valid14 = true;
+var valid18 = true;
 }
-if(valid14){
-if(data18.textLength !== undefined){
-let data20 = data18.textLength;
-const _errs50 = errors;
-const _errs51 = errors;
-if(!(((typeof data20 == "number") && (!(data20 % 1) && !isNaN(data20))) && (isFinite(data20)))){
+if(valid18){
+if(data23.textLength !== undefined){
+let data25 = data23.textLength;
+const _errs62 = errors;
+const _errs63 = errors;
+if(!(((typeof data25 == "number") && (!(data25 % 1) && !isNaN(data25))) && (isFinite(data25)))){
 validate71.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs51){
-if((typeof data20 == "number") && (isFinite(data20))){
-if(data20 < 0 || isNaN(data20)){
+if(errors === _errs63){
+if((typeof data25 == "number") && (isFinite(data25))){
+if(data25 < 0 || isNaN(data25)){
 validate71.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid14 = _errs50 === errors;
+var valid18 = _errs62 === errors;
 }
 else {
-var valid14 = true;
+var valid18 = true;
 }
 }
 }
@@ -7688,33 +7793,33 @@ validate71.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs45 === errors;
+var valid0 = _errs57 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.steered"] !== undefined){
-let data21 = data["turn.steered"];
-const _errs53 = errors;
-if(errors === _errs53){
-if(data21 && typeof data21 == "object" && !Array.isArray(data21)){
-let missing6;
-if(((data21.turnId === undefined) && (missing6 = "turnId")) || ((data21.textLength === undefined) && (missing6 = "textLength"))){
-validate71.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing6},message:"must have required property '"+missing6+"'"}];
+let data26 = data["turn.steered"];
+const _errs65 = errors;
+if(errors === _errs65){
+if(data26 && typeof data26 == "object" && !Array.isArray(data26)){
+let missing8;
+if(((data26.turnId === undefined) && (missing8 = "turnId")) || ((data26.textLength === undefined) && (missing8 = "textLength"))){
+validate71.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing8},message:"must have required property '"+missing8+"'"}];
 return false;
 }
 else {
-if(data21.turnId !== undefined){
-let data22 = data21.turnId;
-const _errs55 = errors;
-const _errs56 = errors;
-if(typeof data22 === "string"){
-func3(data22, data21, "turnId");
+if(data26.turnId !== undefined){
+let data27 = data26.turnId;
+const _errs67 = errors;
+const _errs68 = errors;
+if(typeof data27 === "string"){
+func3(data27, data26, "turnId");
 }
-if(errors === _errs56){
-if(typeof data22 === "string"){
-if(!pattern0.test(data22)){
+if(errors === _errs68){
+if(typeof data27 === "string"){
+if(!pattern0.test(data27)){
 validate71.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7724,32 +7829,32 @@ validate71.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPat
 return false;
 }
 }
-var valid17 = _errs55 === errors;
+var valid21 = _errs67 === errors;
 }
 else {
-var valid17 = true;
+var valid21 = true;
 }
-if(valid17){
-if(data21.textLength !== undefined){
-let data23 = data21.textLength;
-const _errs58 = errors;
-const _errs59 = errors;
-if(!(((typeof data23 == "number") && (!(data23 % 1) && !isNaN(data23))) && (isFinite(data23)))){
+if(valid21){
+if(data26.textLength !== undefined){
+let data28 = data26.textLength;
+const _errs70 = errors;
+const _errs71 = errors;
+if(!(((typeof data28 == "number") && (!(data28 % 1) && !isNaN(data28))) && (isFinite(data28)))){
 validate71.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs59){
-if((typeof data23 == "number") && (isFinite(data23))){
-if(data23 < 0 || isNaN(data23)){
+if(errors === _errs71){
+if((typeof data28 == "number") && (isFinite(data28))){
+if(data28 < 0 || isNaN(data28)){
 validate71.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid17 = _errs58 === errors;
+var valid21 = _errs70 === errors;
 }
 else {
-var valid17 = true;
+var valid21 = true;
 }
 }
 }
@@ -7759,33 +7864,33 @@ validate71.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs53 === errors;
+var valid0 = _errs65 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.completed"] !== undefined){
-let data24 = data["turn.completed"];
-const _errs61 = errors;
-if(errors === _errs61){
-if(data24 && typeof data24 == "object" && !Array.isArray(data24)){
-let missing7;
-if((((data24.turnId === undefined) && (missing7 = "turnId")) || ((data24.stopReason === undefined) && (missing7 = "stopReason"))) || ((data24.usage === undefined) && (missing7 = "usage"))){
-validate71.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing7},message:"must have required property '"+missing7+"'"}];
+let data29 = data["turn.completed"];
+const _errs73 = errors;
+if(errors === _errs73){
+if(data29 && typeof data29 == "object" && !Array.isArray(data29)){
+let missing9;
+if((((data29.turnId === undefined) && (missing9 = "turnId")) || ((data29.stopReason === undefined) && (missing9 = "stopReason"))) || ((data29.usage === undefined) && (missing9 = "usage"))){
+validate71.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing9},message:"must have required property '"+missing9+"'"}];
 return false;
 }
 else {
-if(data24.turnId !== undefined){
-let data25 = data24.turnId;
-const _errs63 = errors;
-const _errs64 = errors;
-if(typeof data25 === "string"){
-func3(data25, data24, "turnId");
+if(data29.turnId !== undefined){
+let data30 = data29.turnId;
+const _errs75 = errors;
+const _errs76 = errors;
+if(typeof data30 === "string"){
+func3(data30, data29, "turnId");
 }
-if(errors === _errs64){
-if(typeof data25 === "string"){
-if(!pattern0.test(data25)){
+if(errors === _errs76){
+if(typeof data30 === "string"){
+if(!pattern0.test(data30)){
 validate71.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7795,39 +7900,39 @@ validate71.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaP
 return false;
 }
 }
-var valid20 = _errs63 === errors;
+var valid24 = _errs75 === errors;
 }
 else {
-var valid20 = true;
+var valid24 = true;
 }
-if(valid20){
-if(data24.stopReason !== undefined){
-let data26 = data24.stopReason;
-const _errs66 = errors;
-if(typeof data26 !== "string"){
+if(valid24){
+if(data29.stopReason !== undefined){
+let data31 = data29.stopReason;
+const _errs78 = errors;
+if(typeof data31 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data26 === "end_turn") || (data26 === "max_tokens")) || (data26 === "max_turn_requests")) || (data26 === "refusal"))){
+if(!((((data31 === "end_turn") || (data31 === "max_tokens")) || (data31 === "max_turn_requests")) || (data31 === "refusal"))){
 validate71.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema115.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid20 = _errs66 === errors;
+var valid24 = _errs78 === errors;
 }
 else {
-var valid20 = true;
+var valid24 = true;
 }
-if(valid20){
-if(data24.usage !== undefined){
-const _errs68 = errors;
-if(!(validate72(data24.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data24,parentDataProperty:"usage",rootData}))){
+if(valid24){
+if(data29.usage !== undefined){
+const _errs80 = errors;
+if(!(validate72(data29.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data29,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
 errors = vErrors.length;
 }
-var valid20 = _errs68 === errors;
+var valid24 = _errs80 === errors;
 }
 else {
-var valid20 = true;
+var valid24 = true;
 }
 }
 }
@@ -7838,33 +7943,33 @@ validate71.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/
 return false;
 }
 }
-var valid0 = _errs61 === errors;
+var valid0 = _errs73 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.stopped"] !== undefined){
-let data28 = data["turn.stopped"];
-const _errs69 = errors;
-if(errors === _errs69){
-if(data28 && typeof data28 == "object" && !Array.isArray(data28)){
-let missing8;
-if(((data28.turnId === undefined) && (missing8 = "turnId")) || ((data28.usage === undefined) && (missing8 = "usage"))){
-validate71.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing8},message:"must have required property '"+missing8+"'"}];
+let data33 = data["turn.stopped"];
+const _errs81 = errors;
+if(errors === _errs81){
+if(data33 && typeof data33 == "object" && !Array.isArray(data33)){
+let missing10;
+if(((data33.turnId === undefined) && (missing10 = "turnId")) || ((data33.usage === undefined) && (missing10 = "usage"))){
+validate71.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing10},message:"must have required property '"+missing10+"'"}];
 return false;
 }
 else {
-if(data28.turnId !== undefined){
-let data29 = data28.turnId;
-const _errs71 = errors;
-const _errs72 = errors;
-if(typeof data29 === "string"){
-func3(data29, data28, "turnId");
+if(data33.turnId !== undefined){
+let data34 = data33.turnId;
+const _errs83 = errors;
+const _errs84 = errors;
+if(typeof data34 === "string"){
+func3(data34, data33, "turnId");
 }
-if(errors === _errs72){
-if(typeof data29 === "string"){
-if(!pattern0.test(data29)){
+if(errors === _errs84){
+if(typeof data34 === "string"){
+if(!pattern0.test(data34)){
 validate71.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7874,22 +7979,22 @@ validate71.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPat
 return false;
 }
 }
-var valid22 = _errs71 === errors;
+var valid26 = _errs83 === errors;
 }
 else {
-var valid22 = true;
+var valid26 = true;
 }
-if(valid22){
-if(data28.usage !== undefined){
-const _errs74 = errors;
-if(!(validate72(data28.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data28,parentDataProperty:"usage",rootData}))){
+if(valid26){
+if(data33.usage !== undefined){
+const _errs86 = errors;
+if(!(validate72(data33.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data33,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
 errors = vErrors.length;
 }
-var valid22 = _errs74 === errors;
+var valid26 = _errs86 === errors;
 }
 else {
-var valid22 = true;
+var valid26 = true;
 }
 }
 }
@@ -7899,32 +8004,32 @@ validate71.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs69 === errors;
+var valid0 = _errs81 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.withdrawn"] !== undefined){
-let data31 = data["turn.withdrawn"];
-const _errs75 = errors;
-if(errors === _errs75){
-if(data31 && typeof data31 == "object" && !Array.isArray(data31)){
-let missing9;
-if((data31.turnId === undefined) && (missing9 = "turnId")){
-validate71.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing9},message:"must have required property '"+missing9+"'"}];
+let data36 = data["turn.withdrawn"];
+const _errs87 = errors;
+if(errors === _errs87){
+if(data36 && typeof data36 == "object" && !Array.isArray(data36)){
+let missing11;
+if((data36.turnId === undefined) && (missing11 = "turnId")){
+validate71.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
 return false;
 }
 else {
-if(data31.turnId !== undefined){
-let data32 = data31.turnId;
-const _errs78 = errors;
-if(typeof data32 === "string"){
-func3(data32, data31, "turnId");
+if(data36.turnId !== undefined){
+let data37 = data36.turnId;
+const _errs90 = errors;
+if(typeof data37 === "string"){
+func3(data37, data36, "turnId");
 }
-if(errors === _errs78){
-if(typeof data32 === "string"){
-if(!pattern0.test(data32)){
+if(errors === _errs90){
+if(typeof data37 === "string"){
+if(!pattern0.test(data37)){
 validate71.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7942,33 +8047,33 @@ validate71.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/
 return false;
 }
 }
-var valid0 = _errs75 === errors;
+var valid0 = _errs87 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.failed"] !== undefined){
-let data33 = data["turn.failed"];
-const _errs80 = errors;
-if(errors === _errs80){
-if(data33 && typeof data33 == "object" && !Array.isArray(data33)){
-let missing10;
-if(((data33.turnId === undefined) && (missing10 = "turnId")) || ((data33.code === undefined) && (missing10 = "code"))){
-validate71.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing10},message:"must have required property '"+missing10+"'"}];
+let data38 = data["turn.failed"];
+const _errs92 = errors;
+if(errors === _errs92){
+if(data38 && typeof data38 == "object" && !Array.isArray(data38)){
+let missing12;
+if(((data38.turnId === undefined) && (missing12 = "turnId")) || ((data38.code === undefined) && (missing12 = "code"))){
+validate71.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
 return false;
 }
 else {
-if(data33.turnId !== undefined){
-let data34 = data33.turnId;
-const _errs82 = errors;
-const _errs83 = errors;
-if(typeof data34 === "string"){
-func3(data34, data33, "turnId");
+if(data38.turnId !== undefined){
+let data39 = data38.turnId;
+const _errs94 = errors;
+const _errs95 = errors;
+if(typeof data39 === "string"){
+func3(data39, data38, "turnId");
 }
-if(errors === _errs83){
-if(typeof data34 === "string"){
-if(!pattern0.test(data34)){
+if(errors === _errs95){
+if(typeof data39 === "string"){
+if(!pattern0.test(data39)){
 validate71.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7978,27 +8083,27 @@ validate71.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath
 return false;
 }
 }
-var valid26 = _errs82 === errors;
+var valid30 = _errs94 === errors;
 }
 else {
-var valid26 = true;
+var valid30 = true;
 }
-if(valid26){
-if(data33.code !== undefined){
-let data35 = data33.code;
-const _errs85 = errors;
-if(typeof data35 !== "string"){
+if(valid30){
+if(data38.code !== undefined){
+let data40 = data38.code;
+const _errs97 = errors;
+if(typeof data40 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data35 === "INVALID_JSON") || (data35 === "INVALID_MESSAGE")) || (data35 === "INVALID_REQUEST")) || (data35 === "METHOD_NOT_FOUND")) || (data35 === "REQUEST_CANCELLED")) || (data35 === "MESSAGE_TOO_LARGE")) || (data35 === "UNAUTHENTICATED")) || (data35 === "AUTH_FAILED")) || (data35 === "AUTH_TIMEOUT")) || (data35 === "AUTH_RATE_LIMITED")) || (data35 === "FORBIDDEN")) || (data35 === "STEP_UP_REQUIRED")) || (data35 === "RATE_LIMITED")) || (data35 === "PROTOCOL_VERSION_MISMATCH")) || (data35 === "SESSION_NOT_FOUND")) || (data35 === "SESSION_ARCHIVED")) || (data35 === "INVALID_STATE")) || (data35 === "TURN_IN_PROGRESS")) || (data35 === "NO_ACTIVE_TURN")) || (data35 === "QUESTION_NOT_FOUND")) || (data35 === "FILE_NOT_FOUND")) || (data35 === "ITERATION_NOT_FOUND")) || (data35 === "PATH_OUTSIDE_WORKSPACE")) || (data35 === "FILE_TOO_LARGE")) || (data35 === "RANGE_NOT_SATISFIABLE")) || (data35 === "QUOTA_EXCEEDED")) || (data35 === "UNSUPPORTED_MEDIA_TYPE")) || (data35 === "OBJECTS_UNAVAILABLE")) || (data35 === "QUEUE_FULL")) || (data35 === "TURN_NOT_QUEUED")) || (data35 === "AGENT_NOT_FOUND")) || (data35 === "AGENT_UNAVAILABLE")) || (data35 === "AGENT_FAILED")) || (data35 === "UPSTREAM_TIMEOUT")) || (data35 === "GATEWAY_RESTARTED")) || (data35 === "INSUFFICIENT_CREDITS")) || (data35 === "BUDGET_EXCEEDED")) || (data35 === "ROOM_NOT_FOUND")) || (data35 === "ROOM_EXISTS")) || (data35 === "ROOM_FULL")) || (data35 === "JOIN_DENIED")) || (data35 === "EVENT_NOT_ALLOWED")) || (data35 === "VALIDATION_FAILED")) || (data35 === "MEMBER_NOT_FOUND")) || (data35 === "LAST_OWNER")) || (data35 === "TENANT_SUSPENDED")) || (data35 === "TENANT_ARCHIVED")) || (data35 === "NOT_FOUND")) || (data35 === "CONFLICT")) || (data35 === "VERSION_CONFLICT")) || (data35 === "PRECONDITION_FAILED")) || (data35 === "INTEGRATION_NOT_CONNECTED")) || (data35 === "INTEGRATION_REFUSED")) || (data35 === "INTEGRATION_UNAVAILABLE")) || (data35 === "CONFIG_UNAVAILABLE")) || (data35 === "COMPACTED")) || (data35 === "SLOW_CONSUMER")) || (data35 === "SHUTTING_DOWN")) || (data35 === "OWNER_UNAVAILABLE")) || (data35 === "OUTCOME_UNKNOWN")) || (data35 === "INTERNAL"))){
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data40 === "INVALID_JSON") || (data40 === "INVALID_MESSAGE")) || (data40 === "INVALID_REQUEST")) || (data40 === "METHOD_NOT_FOUND")) || (data40 === "REQUEST_CANCELLED")) || (data40 === "MESSAGE_TOO_LARGE")) || (data40 === "UNAUTHENTICATED")) || (data40 === "AUTH_FAILED")) || (data40 === "AUTH_TIMEOUT")) || (data40 === "AUTH_RATE_LIMITED")) || (data40 === "FORBIDDEN")) || (data40 === "STEP_UP_REQUIRED")) || (data40 === "RATE_LIMITED")) || (data40 === "PROTOCOL_VERSION_MISMATCH")) || (data40 === "SESSION_NOT_FOUND")) || (data40 === "SESSION_ARCHIVED")) || (data40 === "INVALID_STATE")) || (data40 === "TURN_IN_PROGRESS")) || (data40 === "NO_ACTIVE_TURN")) || (data40 === "QUESTION_NOT_FOUND")) || (data40 === "FILE_NOT_FOUND")) || (data40 === "ITERATION_NOT_FOUND")) || (data40 === "PATH_OUTSIDE_WORKSPACE")) || (data40 === "FILE_TOO_LARGE")) || (data40 === "RANGE_NOT_SATISFIABLE")) || (data40 === "QUOTA_EXCEEDED")) || (data40 === "UNSUPPORTED_MEDIA_TYPE")) || (data40 === "OBJECTS_UNAVAILABLE")) || (data40 === "QUEUE_FULL")) || (data40 === "TURN_NOT_QUEUED")) || (data40 === "AGENT_NOT_FOUND")) || (data40 === "AGENT_UNAVAILABLE")) || (data40 === "AGENT_FAILED")) || (data40 === "UPSTREAM_TIMEOUT")) || (data40 === "GATEWAY_RESTARTED")) || (data40 === "INSUFFICIENT_CREDITS")) || (data40 === "BUDGET_EXCEEDED")) || (data40 === "ROOM_NOT_FOUND")) || (data40 === "ROOM_EXISTS")) || (data40 === "ROOM_FULL")) || (data40 === "JOIN_DENIED")) || (data40 === "EVENT_NOT_ALLOWED")) || (data40 === "VALIDATION_FAILED")) || (data40 === "MEMBER_NOT_FOUND")) || (data40 === "LAST_OWNER")) || (data40 === "TENANT_SUSPENDED")) || (data40 === "TENANT_ARCHIVED")) || (data40 === "NOT_FOUND")) || (data40 === "CONFLICT")) || (data40 === "VERSION_CONFLICT")) || (data40 === "PRECONDITION_FAILED")) || (data40 === "INTEGRATION_NOT_CONNECTED")) || (data40 === "INTEGRATION_REFUSED")) || (data40 === "INTEGRATION_UNAVAILABLE")) || (data40 === "CONFIG_UNAVAILABLE")) || (data40 === "COMPACTED")) || (data40 === "SLOW_CONSUMER")) || (data40 === "SHUTTING_DOWN")) || (data40 === "OWNER_UNAVAILABLE")) || (data40 === "OUTCOME_UNKNOWN")) || (data40 === "INTERNAL"))){
 validate71.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid26 = _errs85 === errors;
+var valid30 = _errs97 === errors;
 }
 else {
-var valid26 = true;
+var valid30 = true;
 }
 }
 }
@@ -8008,45 +8113,45 @@ validate71.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs80 === errors;
+var valid0 = _errs92 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.asked"] !== undefined){
-const _errs88 = errors;
+const _errs100 = errors;
 if(!(validate77(data["question.asked"], {instancePath:instancePath+"/question.asked",parentData:data,parentDataProperty:"question.asked",rootData}))){
 vErrors = vErrors === null ? validate77.errors : vErrors.concat(validate77.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs88 === errors;
+var valid0 = _errs100 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.answered"] !== undefined){
-let data37 = data["question.answered"];
-const _errs89 = errors;
-if(errors === _errs89){
-if(data37 && typeof data37 == "object" && !Array.isArray(data37)){
-let missing11;
-if((((data37.turnId === undefined) && (missing11 = "turnId")) || ((data37.requestId === undefined) && (missing11 = "requestId"))) || ((data37.dismissed === undefined) && (missing11 = "dismissed"))){
-validate71.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
+let data42 = data["question.answered"];
+const _errs101 = errors;
+if(errors === _errs101){
+if(data42 && typeof data42 == "object" && !Array.isArray(data42)){
+let missing13;
+if((((data42.turnId === undefined) && (missing13 = "turnId")) || ((data42.requestId === undefined) && (missing13 = "requestId"))) || ((data42.dismissed === undefined) && (missing13 = "dismissed"))){
+validate71.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
 return false;
 }
 else {
-if(data37.turnId !== undefined){
-let data38 = data37.turnId;
-const _errs91 = errors;
-const _errs92 = errors;
-if(typeof data38 === "string"){
-func3(data38, data37, "turnId");
+if(data42.turnId !== undefined){
+let data43 = data42.turnId;
+const _errs103 = errors;
+const _errs104 = errors;
+if(typeof data43 === "string"){
+func3(data43, data42, "turnId");
 }
-if(errors === _errs92){
-if(typeof data38 === "string"){
-if(!pattern0.test(data38)){
+if(errors === _errs104){
+if(typeof data43 === "string"){
+if(!pattern0.test(data43)){
 validate71.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -8056,24 +8161,24 @@ validate71.errors = [{instancePath:instancePath+"/question.answered/turnId",sche
 return false;
 }
 }
-var valid29 = _errs91 === errors;
+var valid33 = _errs103 === errors;
 }
 else {
-var valid29 = true;
+var valid33 = true;
 }
-if(valid29){
-if(data37.requestId !== undefined){
-let data39 = data37.requestId;
-const _errs94 = errors;
-const _errs95 = errors;
-if(errors === _errs95){
-if(typeof data39 === "string"){
-if(data39.length > 128 && func2(data39) > 128){
+if(valid33){
+if(data42.requestId !== undefined){
+let data44 = data42.requestId;
+const _errs106 = errors;
+const _errs107 = errors;
+if(errors === _errs107){
+if(typeof data44 === "string"){
+if(data44.length > 128 && func2(data44) > 128){
 validate71.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data39.length < 1){
+if(data44.length < 1){
 validate71.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -8084,22 +8189,22 @@ validate71.errors = [{instancePath:instancePath+"/question.answered/requestId",s
 return false;
 }
 }
-var valid29 = _errs94 === errors;
+var valid33 = _errs106 === errors;
 }
 else {
-var valid29 = true;
+var valid33 = true;
 }
-if(valid29){
-if(data37.dismissed !== undefined){
-const _errs97 = errors;
-if(typeof data37.dismissed !== "boolean"){
+if(valid33){
+if(data42.dismissed !== undefined){
+const _errs109 = errors;
+if(typeof data42.dismissed !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/question.answered/dismissed",schemaPath:"#/properties/question.answered/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid29 = _errs97 === errors;
+var valid33 = _errs109 === errors;
 }
 else {
-var valid29 = true;
+var valid33 = true;
 }
 }
 }
@@ -8110,33 +8215,33 @@ validate71.errors = [{instancePath:instancePath+"/question.answered",schemaPath:
 return false;
 }
 }
-var valid0 = _errs89 === errors;
+var valid0 = _errs101 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.asked"] !== undefined){
-let data41 = data["permission.asked"];
-const _errs99 = errors;
-if(errors === _errs99){
-if(data41 && typeof data41 == "object" && !Array.isArray(data41)){
-let missing12;
-if(((data41.turnId === undefined) && (missing12 = "turnId")) || ((data41.requestId === undefined) && (missing12 = "requestId"))){
-validate71.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
+let data46 = data["permission.asked"];
+const _errs111 = errors;
+if(errors === _errs111){
+if(data46 && typeof data46 == "object" && !Array.isArray(data46)){
+let missing14;
+if(((data46.turnId === undefined) && (missing14 = "turnId")) || ((data46.requestId === undefined) && (missing14 = "requestId"))){
+validate71.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
 return false;
 }
 else {
-if(data41.turnId !== undefined){
-let data42 = data41.turnId;
-const _errs101 = errors;
-const _errs102 = errors;
-if(typeof data42 === "string"){
-func3(data42, data41, "turnId");
+if(data46.turnId !== undefined){
+let data47 = data46.turnId;
+const _errs113 = errors;
+const _errs114 = errors;
+if(typeof data47 === "string"){
+func3(data47, data46, "turnId");
 }
-if(errors === _errs102){
-if(typeof data42 === "string"){
-if(!pattern0.test(data42)){
+if(errors === _errs114){
+if(typeof data47 === "string"){
+if(!pattern0.test(data47)){
 validate71.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -8146,24 +8251,24 @@ validate71.errors = [{instancePath:instancePath+"/permission.asked/turnId",schem
 return false;
 }
 }
-var valid32 = _errs101 === errors;
+var valid36 = _errs113 === errors;
 }
 else {
-var valid32 = true;
+var valid36 = true;
 }
-if(valid32){
-if(data41.requestId !== undefined){
-let data43 = data41.requestId;
-const _errs104 = errors;
-const _errs105 = errors;
-if(errors === _errs105){
-if(typeof data43 === "string"){
-if(data43.length > 128 && func2(data43) > 128){
+if(valid36){
+if(data46.requestId !== undefined){
+let data48 = data46.requestId;
+const _errs116 = errors;
+const _errs117 = errors;
+if(errors === _errs117){
+if(typeof data48 === "string"){
+if(data48.length > 128 && func2(data48) > 128){
 validate71.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data43.length < 1){
+if(data48.length < 1){
 validate71.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -8174,27 +8279,27 @@ validate71.errors = [{instancePath:instancePath+"/permission.asked/requestId",sc
 return false;
 }
 }
-var valid32 = _errs104 === errors;
+var valid36 = _errs116 === errors;
 }
 else {
-var valid32 = true;
+var valid36 = true;
 }
-if(valid32){
-if(data41.kind !== undefined){
-let data44 = data41.kind;
-const _errs107 = errors;
-if(typeof data44 !== "string"){
+if(valid36){
+if(data46.kind !== undefined){
+let data49 = data46.kind;
+const _errs119 = errors;
+if(typeof data49 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data44 === "read") || (data44 === "edit")) || (data44 === "delete")) || (data44 === "move")) || (data44 === "search")) || (data44 === "execute")) || (data44 === "think")) || (data44 === "fetch")) || (data44 === "switch_mode")) || (data44 === "other"))){
-validate71.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema147.enum},message:"must be equal to one of the allowed values"}];
+if(!((((((((((data49 === "read") || (data49 === "edit")) || (data49 === "delete")) || (data49 === "move")) || (data49 === "search")) || (data49 === "execute")) || (data49 === "think")) || (data49 === "fetch")) || (data49 === "switch_mode")) || (data49 === "other"))){
+validate71.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema149.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid32 = _errs107 === errors;
+var valid36 = _errs119 === errors;
 }
 else {
-var valid32 = true;
+var valid36 = true;
 }
 }
 }
@@ -8205,33 +8310,33 @@ validate71.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs99 === errors;
+var valid0 = _errs111 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.answered"] !== undefined){
-let data45 = data["permission.answered"];
-const _errs110 = errors;
-if(errors === _errs110){
-if(data45 && typeof data45 == "object" && !Array.isArray(data45)){
-let missing13;
-if((((data45.turnId === undefined) && (missing13 = "turnId")) || ((data45.requestId === undefined) && (missing13 = "requestId"))) || ((data45.approved === undefined) && (missing13 = "approved"))){
-validate71.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
+let data50 = data["permission.answered"];
+const _errs122 = errors;
+if(errors === _errs122){
+if(data50 && typeof data50 == "object" && !Array.isArray(data50)){
+let missing15;
+if((((data50.turnId === undefined) && (missing15 = "turnId")) || ((data50.requestId === undefined) && (missing15 = "requestId"))) || ((data50.approved === undefined) && (missing15 = "approved"))){
+validate71.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
 return false;
 }
 else {
-if(data45.turnId !== undefined){
-let data46 = data45.turnId;
-const _errs112 = errors;
-const _errs113 = errors;
-if(typeof data46 === "string"){
-func3(data46, data45, "turnId");
+if(data50.turnId !== undefined){
+let data51 = data50.turnId;
+const _errs124 = errors;
+const _errs125 = errors;
+if(typeof data51 === "string"){
+func3(data51, data50, "turnId");
 }
-if(errors === _errs113){
-if(typeof data46 === "string"){
-if(!pattern0.test(data46)){
+if(errors === _errs125){
+if(typeof data51 === "string"){
+if(!pattern0.test(data51)){
 validate71.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -8241,24 +8346,24 @@ validate71.errors = [{instancePath:instancePath+"/permission.answered/turnId",sc
 return false;
 }
 }
-var valid36 = _errs112 === errors;
+var valid40 = _errs124 === errors;
 }
 else {
-var valid36 = true;
+var valid40 = true;
 }
-if(valid36){
-if(data45.requestId !== undefined){
-let data47 = data45.requestId;
-const _errs115 = errors;
-const _errs116 = errors;
-if(errors === _errs116){
-if(typeof data47 === "string"){
-if(data47.length > 128 && func2(data47) > 128){
+if(valid40){
+if(data50.requestId !== undefined){
+let data52 = data50.requestId;
+const _errs127 = errors;
+const _errs128 = errors;
+if(errors === _errs128){
+if(typeof data52 === "string"){
+if(data52.length > 128 && func2(data52) > 128){
 validate71.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data47.length < 1){
+if(data52.length < 1){
 validate71.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -8269,22 +8374,22 @@ validate71.errors = [{instancePath:instancePath+"/permission.answered/requestId"
 return false;
 }
 }
-var valid36 = _errs115 === errors;
+var valid40 = _errs127 === errors;
 }
 else {
-var valid36 = true;
+var valid40 = true;
 }
-if(valid36){
-if(data45.approved !== undefined){
-const _errs118 = errors;
-if(typeof data45.approved !== "boolean"){
+if(valid40){
+if(data50.approved !== undefined){
+const _errs130 = errors;
+if(typeof data50.approved !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/permission.answered/approved",schemaPath:"#/properties/permission.answered/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid36 = _errs118 === errors;
+var valid40 = _errs130 === errors;
 }
 else {
-var valid36 = true;
+var valid40 = true;
 }
 }
 }
@@ -8295,95 +8400,95 @@ validate71.errors = [{instancePath:instancePath+"/permission.answered",schemaPat
 return false;
 }
 }
-var valid0 = _errs110 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.joined"] !== undefined){
-const _errs120 = errors;
-if(!(validate79(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
-vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs120 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.added"] !== undefined){
-const _errs121 = errors;
-if(!(validate79(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
-vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs121 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.role_changed"] !== undefined){
-const _errs122 = errors;
-if(!(validate79(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
-vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs122 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["member.joined"] !== undefined){
+const _errs132 = errors;
+if(!(validate79(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs132 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.added"] !== undefined){
+const _errs133 = errors;
+if(!(validate79(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs133 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.role_changed"] !== undefined){
+const _errs134 = errors;
+if(!(validate79(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs134 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["member.email_changed"] !== undefined){
-let data52 = data["member.email_changed"];
-const _errs123 = errors;
-if(errors === _errs123){
-if(!(data52 && typeof data52 == "object" && !Array.isArray(data52))){
+let data57 = data["member.email_changed"];
+const _errs135 = errors;
+if(errors === _errs135){
+if(!(data57 && typeof data57 == "object" && !Array.isArray(data57))){
 validate71.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs123 === errors;
+var valid0 = _errs135 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.removed"] !== undefined){
-let data53 = data["member.removed"];
-const _errs125 = errors;
-if(errors === _errs125){
-if(!(data53 && typeof data53 == "object" && !Array.isArray(data53))){
+let data58 = data["member.removed"];
+const _errs137 = errors;
+if(errors === _errs137){
+if(!(data58 && typeof data58 == "object" && !Array.isArray(data58))){
 validate71.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs125 === errors;
+var valid0 = _errs137 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.signed_in"] !== undefined){
-let data54 = data["member.signed_in"];
-const _errs127 = errors;
-if(errors === _errs127){
-if(data54 && typeof data54 == "object" && !Array.isArray(data54)){
-let missing14;
-if(((data54.signInId === undefined) && (missing14 = "signInId")) || ((data54.secondFactor === undefined) && (missing14 = "secondFactor"))){
-validate71.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
+let data59 = data["member.signed_in"];
+const _errs139 = errors;
+if(errors === _errs139){
+if(data59 && typeof data59 == "object" && !Array.isArray(data59)){
+let missing16;
+if(((data59.signInId === undefined) && (missing16 = "signInId")) || ((data59.secondFactor === undefined) && (missing16 = "secondFactor"))){
+validate71.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
 return false;
 }
 else {
-if(data54.signInId !== undefined){
-let data55 = data54.signInId;
-const _errs129 = errors;
-if(errors === _errs129){
-if(typeof data55 === "string"){
-if(data55.length > 64 && func2(data55) > 64){
+if(data59.signInId !== undefined){
+let data60 = data59.signInId;
+const _errs141 = errors;
+if(errors === _errs141){
+if(typeof data60 === "string"){
+if(data60.length > 64 && func2(data60) > 64){
 validate71.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -8393,22 +8498,22 @@ validate71.errors = [{instancePath:instancePath+"/member.signed_in/signInId",sch
 return false;
 }
 }
-var valid39 = _errs129 === errors;
+var valid43 = _errs141 === errors;
 }
 else {
-var valid39 = true;
+var valid43 = true;
 }
-if(valid39){
-if(data54.secondFactor !== undefined){
-const _errs131 = errors;
-if(typeof data54.secondFactor !== "boolean"){
+if(valid43){
+if(data59.secondFactor !== undefined){
+const _errs143 = errors;
+if(typeof data59.secondFactor !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid39 = _errs131 === errors;
+var valid43 = _errs143 === errors;
 }
 else {
-var valid39 = true;
+var valid43 = true;
 }
 }
 }
@@ -8418,30 +8523,30 @@ validate71.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs127 === errors;
+var valid0 = _errs139 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.signed_out"] !== undefined){
-let data57 = data["member.signed_out"];
-const _errs133 = errors;
-const _errs134 = errors;
-if(errors === _errs134){
-if(data57 && typeof data57 == "object" && !Array.isArray(data57)){
-let missing15;
-if((data57.signInId === undefined) && (missing15 = "signInId")){
-validate71.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
+let data62 = data["member.signed_out"];
+const _errs145 = errors;
+const _errs146 = errors;
+if(errors === _errs146){
+if(data62 && typeof data62 == "object" && !Array.isArray(data62)){
+let missing17;
+if((data62.signInId === undefined) && (missing17 = "signInId")){
+validate71.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
 return false;
 }
 else {
-if(data57.signInId !== undefined){
-let data58 = data57.signInId;
-const _errs136 = errors;
-if(errors === _errs136){
-if(typeof data58 === "string"){
-if(data58.length > 64 && func2(data58) > 64){
+if(data62.signInId !== undefined){
+let data63 = data62.signInId;
+const _errs148 = errors;
+if(errors === _errs148){
+if(typeof data63 === "string"){
+if(data63.length > 64 && func2(data63) > 64){
 validate71.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -8459,25 +8564,25 @@ validate71.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:
 return false;
 }
 }
-var valid0 = _errs133 === errors;
+var valid0 = _errs145 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.sign_in_failed"] !== undefined){
-let data59 = data["member.sign_in_failed"];
-const _errs138 = errors;
-if(errors === _errs138){
-if(data59 && typeof data59 == "object" && !Array.isArray(data59)){
-let missing16;
-if((data59.secondFactor === undefined) && (missing16 = "secondFactor")){
-validate71.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
+let data64 = data["member.sign_in_failed"];
+const _errs150 = errors;
+if(errors === _errs150){
+if(data64 && typeof data64 == "object" && !Array.isArray(data64)){
+let missing18;
+if((data64.secondFactor === undefined) && (missing18 = "secondFactor")){
+validate71.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
 return false;
 }
 else {
-if(data59.secondFactor !== undefined){
-if(typeof data59.secondFactor !== "boolean"){
+if(data64.secondFactor !== undefined){
+if(typeof data64.secondFactor !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/member.sign_in_failed/secondFactor",schemaPath:"#/properties/member.sign_in_failed/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
@@ -8489,117 +8594,18 @@ validate71.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaP
 return false;
 }
 }
-var valid0 = _errs138 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.password_changed"] !== undefined){
-let data61 = data["member.password_changed"];
-const _errs142 = errors;
-if(errors === _errs142){
-if(!(data61 && typeof data61 == "object" && !Array.isArray(data61))){
-validate71.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs142 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.passkey_added"] !== undefined){
-let data62 = data["member.passkey_added"];
-const _errs144 = errors;
-if(errors === _errs144){
-if(!(data62 && typeof data62 == "object" && !Array.isArray(data62))){
-validate71.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs144 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.passkey_removed"] !== undefined){
-let data63 = data["member.passkey_removed"];
-const _errs146 = errors;
-if(errors === _errs146){
-if(!(data63 && typeof data63 == "object" && !Array.isArray(data63))){
-validate71.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs146 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.two_factor_enabled"] !== undefined){
-let data64 = data["member.two_factor_enabled"];
-const _errs148 = errors;
-if(errors === _errs148){
-if(!(data64 && typeof data64 == "object" && !Array.isArray(data64))){
-validate71.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs148 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.two_factor_disabled"] !== undefined){
-let data65 = data["member.two_factor_disabled"];
-const _errs150 = errors;
-if(errors === _errs150){
-if(!(data65 && typeof data65 == "object" && !Array.isArray(data65))){
-validate71.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs150 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["invitation.created"] !== undefined){
-const _errs152 = errors;
-if(!(validate79(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
-vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs152 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.accepted"] !== undefined){
-const _errs153 = errors;
-if(!(validate84(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
-vErrors = vErrors === null ? validate84.errors : vErrors.concat(validate84.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs153 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.deleted"] !== undefined){
-let data68 = data["invitation.deleted"];
+if(data["member.password_changed"] !== undefined){
+let data66 = data["member.password_changed"];
 const _errs154 = errors;
 if(errors === _errs154){
-if(!(data68 && typeof data68 == "object" && !Array.isArray(data68))){
-validate71.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data66 && typeof data66 == "object" && !Array.isArray(data66))){
+validate71.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8609,11 +8615,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.changed"] !== undefined){
+if(data["member.passkey_added"] !== undefined){
+let data67 = data["member.passkey_added"];
 const _errs156 = errors;
-if(!(validate86(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
+if(errors === _errs156){
+if(!(data67 && typeof data67 == "object" && !Array.isArray(data67))){
+validate71.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs156 === errors;
 }
@@ -8621,23 +8630,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.deleted"] !== undefined){
-const _errs157 = errors;
-if(!(validate86(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs157 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["project.changed"] !== undefined){
+if(data["member.passkey_removed"] !== undefined){
+let data68 = data["member.passkey_removed"];
 const _errs158 = errors;
-if(!(validate86(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
+if(errors === _errs158){
+if(!(data68 && typeof data68 == "object" && !Array.isArray(data68))){
+validate71.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs158 === errors;
 }
@@ -8645,23 +8645,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.deleted"] !== undefined){
-const _errs159 = errors;
-if(!(validate86(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs159 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["skill.changed"] !== undefined){
+if(data["member.two_factor_enabled"] !== undefined){
+let data69 = data["member.two_factor_enabled"];
 const _errs160 = errors;
-if(!(validate86(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
+if(errors === _errs160){
+if(!(data69 && typeof data69 == "object" && !Array.isArray(data69))){
+validate71.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs160 === errors;
 }
@@ -8669,23 +8660,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.deleted"] !== undefined){
-const _errs161 = errors;
-if(!(validate86(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs161 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["device.changed"] !== undefined){
+if(data["member.two_factor_disabled"] !== undefined){
+let data70 = data["member.two_factor_disabled"];
 const _errs162 = errors;
-if(!(validate86(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
+if(errors === _errs162){
+if(!(data70 && typeof data70 == "object" && !Array.isArray(data70))){
+validate71.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs162 === errors;
 }
@@ -8693,22 +8675,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.deleted"] !== undefined){
-const _errs163 = errors;
-if(!(validate86(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs163 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["configuration.changed"] !== undefined){
+if(data["invitation.created"] !== undefined){
 const _errs164 = errors;
-if(!(validate86(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+if(!(validate79(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs164 === errors;
@@ -8717,10 +8687,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.deleted"] !== undefined){
+if(data["invitation.accepted"] !== undefined){
 const _errs165 = errors;
-if(!(validate86(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+if(!(validate84(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
+vErrors = vErrors === null ? validate84.errors : vErrors.concat(validate84.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs165 === errors;
@@ -8729,65 +8699,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.skipped"] !== undefined){
-let data79 = data["configuration.skipped"];
+if(data["invitation.deleted"] !== undefined){
+let data73 = data["invitation.deleted"];
 const _errs166 = errors;
 if(errors === _errs166){
-if(data79 && typeof data79 == "object" && !Array.isArray(data79)){
-let missing17;
-if(((data79.afterRevision === undefined) && (missing17 = "afterRevision")) || ((data79.untilRevision === undefined) && (missing17 = "untilRevision"))){
-validate71.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
-return false;
-}
-else {
-if(data79.afterRevision !== undefined){
-let data80 = data79.afterRevision;
-const _errs168 = errors;
-const _errs169 = errors;
-if(!(((typeof data80 == "number") && (!(data80 % 1) && !isNaN(data80))) && (isFinite(data80)))){
-validate71.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs169){
-if((typeof data80 == "number") && (isFinite(data80))){
-if(data80 < 0 || isNaN(data80)){
-validate71.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
-var valid43 = _errs168 === errors;
-}
-else {
-var valid43 = true;
-}
-if(valid43){
-if(data79.untilRevision !== undefined){
-let data81 = data79.untilRevision;
-const _errs171 = errors;
-const _errs172 = errors;
-if(!(((typeof data81 == "number") && (!(data81 % 1) && !isNaN(data81))) && (isFinite(data81)))){
-validate71.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs172){
-if((typeof data81 == "number") && (isFinite(data81))){
-if(data81 < 0 || isNaN(data81)){
-validate71.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
-var valid43 = _errs171 === errors;
-}
-else {
-var valid43 = true;
-}
-}
-}
-}
-else {
-validate71.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data73 && typeof data73 == "object" && !Array.isArray(data73))){
+validate71.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -8797,23 +8714,211 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["file.uploaded"] !== undefined){
-let data82 = data["file.uploaded"];
+if(data["setting.changed"] !== undefined){
+const _errs168 = errors;
+if(!(validate86(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs168 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["setting.deleted"] !== undefined){
+const _errs169 = errors;
+if(!(validate86(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs169 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["project.changed"] !== undefined){
+const _errs170 = errors;
+if(!(validate86(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs170 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["project.deleted"] !== undefined){
+const _errs171 = errors;
+if(!(validate86(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs171 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["skill.changed"] !== undefined){
+const _errs172 = errors;
+if(!(validate86(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs172 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["skill.deleted"] !== undefined){
+const _errs173 = errors;
+if(!(validate86(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs173 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["device.changed"] !== undefined){
 const _errs174 = errors;
-if(errors === _errs174){
-if(data82 && typeof data82 == "object" && !Array.isArray(data82)){
-let missing18;
-if((((data82.mimeType === undefined) && (missing18 = "mimeType")) || ((data82.size === undefined) && (missing18 = "size"))) || ((data82.hash === undefined) && (missing18 = "hash"))){
-validate71.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
+if(!(validate86(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs174 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["device.deleted"] !== undefined){
+const _errs175 = errors;
+if(!(validate86(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs175 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.changed"] !== undefined){
+const _errs176 = errors;
+if(!(validate86(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs176 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.deleted"] !== undefined){
+const _errs177 = errors;
+if(!(validate86(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs177 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.skipped"] !== undefined){
+let data84 = data["configuration.skipped"];
+const _errs178 = errors;
+if(errors === _errs178){
+if(data84 && typeof data84 == "object" && !Array.isArray(data84)){
+let missing19;
+if(((data84.afterRevision === undefined) && (missing19 = "afterRevision")) || ((data84.untilRevision === undefined) && (missing19 = "untilRevision"))){
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
 return false;
 }
 else {
-if(data82.mimeType !== undefined){
-let data83 = data82.mimeType;
-const _errs176 = errors;
-if(errors === _errs176){
-if(typeof data83 === "string"){
-if(data83.length > 127 && func2(data83) > 127){
+if(data84.afterRevision !== undefined){
+let data85 = data84.afterRevision;
+const _errs180 = errors;
+const _errs181 = errors;
+if(!(((typeof data85 == "number") && (!(data85 % 1) && !isNaN(data85))) && (isFinite(data85)))){
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs181){
+if((typeof data85 == "number") && (isFinite(data85))){
+if(data85 < 0 || isNaN(data85)){
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid47 = _errs180 === errors;
+}
+else {
+var valid47 = true;
+}
+if(valid47){
+if(data84.untilRevision !== undefined){
+let data86 = data84.untilRevision;
+const _errs183 = errors;
+const _errs184 = errors;
+if(!(((typeof data86 == "number") && (!(data86 % 1) && !isNaN(data86))) && (isFinite(data86)))){
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs184){
+if((typeof data86 == "number") && (isFinite(data86))){
+if(data86 < 0 || isNaN(data86)){
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+return false;
+}
+}
+}
+var valid47 = _errs183 === errors;
+}
+else {
+var valid47 = true;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs178 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["file.uploaded"] !== undefined){
+let data87 = data["file.uploaded"];
+const _errs186 = errors;
+if(errors === _errs186){
+if(data87 && typeof data87 == "object" && !Array.isArray(data87)){
+let missing20;
+if((((data87.mimeType === undefined) && (missing20 = "mimeType")) || ((data87.size === undefined) && (missing20 = "size"))) || ((data87.hash === undefined) && (missing20 = "hash"))){
+validate71.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
+return false;
+}
+else {
+if(data87.mimeType !== undefined){
+let data88 = data87.mimeType;
+const _errs188 = errors;
+if(errors === _errs188){
+if(typeof data88 === "string"){
+if(data88.length > 127 && func2(data88) > 127){
 validate71.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
@@ -8823,41 +8928,41 @@ validate71.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schema
 return false;
 }
 }
-var valid46 = _errs176 === errors;
+var valid50 = _errs188 === errors;
 }
 else {
-var valid46 = true;
+var valid50 = true;
 }
-if(valid46){
-if(data82.size !== undefined){
-let data84 = data82.size;
-const _errs178 = errors;
-const _errs179 = errors;
-if(!(((typeof data84 == "number") && (!(data84 % 1) && !isNaN(data84))) && (isFinite(data84)))){
+if(valid50){
+if(data87.size !== undefined){
+let data89 = data87.size;
+const _errs190 = errors;
+const _errs191 = errors;
+if(!(((typeof data89 == "number") && (!(data89 % 1) && !isNaN(data89))) && (isFinite(data89)))){
 validate71.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs179){
-if((typeof data84 == "number") && (isFinite(data84))){
-if(data84 < 0 || isNaN(data84)){
+if(errors === _errs191){
+if((typeof data89 == "number") && (isFinite(data89))){
+if(data89 < 0 || isNaN(data89)){
 validate71.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid46 = _errs178 === errors;
+var valid50 = _errs190 === errors;
 }
 else {
-var valid46 = true;
+var valid50 = true;
 }
-if(valid46){
-if(data82.hash !== undefined){
-let data85 = data82.hash;
-const _errs181 = errors;
-const _errs182 = errors;
-if(errors === _errs182){
-if(typeof data85 === "string"){
-if(!pattern62.test(data85)){
+if(valid50){
+if(data87.hash !== undefined){
+let data90 = data87.hash;
+const _errs193 = errors;
+const _errs194 = errors;
+if(errors === _errs194){
+if(typeof data90 === "string"){
+if(!pattern64.test(data90)){
 validate71.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
@@ -8867,10 +8972,10 @@ validate71.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath
 return false;
 }
 }
-var valid46 = _errs181 === errors;
+var valid50 = _errs193 === errors;
 }
 else {
-var valid46 = true;
+var valid50 = true;
 }
 }
 }
@@ -8881,74 +8986,74 @@ validate71.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/p
 return false;
 }
 }
-var valid0 = _errs174 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["file.deleted"] !== undefined){
-let data86 = data["file.deleted"];
-const _errs184 = errors;
-if(errors === _errs184){
-if(!(data86 && typeof data86 == "object" && !Array.isArray(data86))){
-validate71.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs184 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["file.restored"] !== undefined){
-let data87 = data["file.restored"];
-const _errs186 = errors;
-if(errors === _errs186){
-if(!(data87 && typeof data87 == "object" && !Array.isArray(data87))){
-validate71.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs186 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["file.deleted"] !== undefined){
+let data91 = data["file.deleted"];
+const _errs196 = errors;
+if(errors === _errs196){
+if(!(data91 && typeof data91 == "object" && !Array.isArray(data91))){
+validate71.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs196 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["file.restored"] !== undefined){
+let data92 = data["file.restored"];
+const _errs198 = errors;
+if(errors === _errs198){
+if(!(data92 && typeof data92 == "object" && !Array.isArray(data92))){
+validate71.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs198 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["file.purged"] !== undefined){
-let data88 = data["file.purged"];
-const _errs188 = errors;
-if(errors === _errs188){
-if(!(data88 && typeof data88 == "object" && !Array.isArray(data88))){
+let data93 = data["file.purged"];
+const _errs200 = errors;
+if(errors === _errs200){
+if(!(data93 && typeof data93 == "object" && !Array.isArray(data93))){
 validate71.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs188 === errors;
+var valid0 = _errs200 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.signed"] !== undefined){
-let data89 = data["file.signed"];
-const _errs190 = errors;
-if(errors === _errs190){
-if(data89 && typeof data89 == "object" && !Array.isArray(data89)){
-let missing19;
-if((data89.expiresAt === undefined) && (missing19 = "expiresAt")){
-validate71.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
+let data94 = data["file.signed"];
+const _errs202 = errors;
+if(errors === _errs202){
+if(data94 && typeof data94 == "object" && !Array.isArray(data94)){
+let missing21;
+if((data94.expiresAt === undefined) && (missing21 = "expiresAt")){
+validate71.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
 return false;
 }
 else {
-if(data89.expiresAt !== undefined){
-let data90 = data89.expiresAt;
-const _errs193 = errors;
-if(errors === _errs193){
-if(typeof data90 === "string"){
-if(!pattern63.test(data90)){
+if(data94.expiresAt !== undefined){
+let data95 = data94.expiresAt;
+const _errs205 = errors;
+if(errors === _errs205){
+if(typeof data95 === "string"){
+if(!pattern65.test(data95)){
 validate71.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -8966,33 +9071,33 @@ validate71.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs190 === errors;
+var valid0 = _errs202 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.spent"] !== undefined){
-let data91 = data["credits.spent"];
-const _errs195 = errors;
-if(errors === _errs195){
-if(data91 && typeof data91 == "object" && !Array.isArray(data91)){
-let missing20;
-if(((data91.turnId === undefined) && (missing20 = "turnId")) || ((data91.amount === undefined) && (missing20 = "amount"))){
-validate71.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
+let data96 = data["credits.spent"];
+const _errs207 = errors;
+if(errors === _errs207){
+if(data96 && typeof data96 == "object" && !Array.isArray(data96)){
+let missing22;
+if(((data96.turnId === undefined) && (missing22 = "turnId")) || ((data96.amount === undefined) && (missing22 = "amount"))){
+validate71.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
 return false;
 }
 else {
-if(data91.turnId !== undefined){
-let data92 = data91.turnId;
-const _errs197 = errors;
-const _errs198 = errors;
-if(typeof data92 === "string"){
-func3(data92, data91, "turnId");
+if(data96.turnId !== undefined){
+let data97 = data96.turnId;
+const _errs209 = errors;
+const _errs210 = errors;
+if(typeof data97 === "string"){
+func3(data97, data96, "turnId");
 }
-if(errors === _errs198){
-if(typeof data92 === "string"){
-if(!pattern0.test(data92)){
+if(errors === _errs210){
+if(typeof data97 === "string"){
+if(!pattern0.test(data97)){
 validate71.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -9002,19 +9107,19 @@ validate71.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPa
 return false;
 }
 }
-var valid51 = _errs197 === errors;
+var valid55 = _errs209 === errors;
 }
 else {
-var valid51 = true;
+var valid55 = true;
 }
-if(valid51){
-if(data91.amount !== undefined){
-let data93 = data91.amount;
-const _errs200 = errors;
-const _errs201 = errors;
-if(errors === _errs201){
-if(typeof data93 === "string"){
-if(!pattern4.test(data93)){
+if(valid55){
+if(data96.amount !== undefined){
+let data98 = data96.amount;
+const _errs212 = errors;
+const _errs213 = errors;
+if(errors === _errs213){
+if(typeof data98 === "string"){
+if(!pattern4.test(data98)){
 validate71.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -9024,10 +9129,10 @@ validate71.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPa
 return false;
 }
 }
-var valid51 = _errs200 === errors;
+var valid55 = _errs212 === errors;
 }
 else {
-var valid51 = true;
+var valid55 = true;
 }
 }
 }
@@ -9037,29 +9142,29 @@ validate71.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/p
 return false;
 }
 }
-var valid0 = _errs195 === errors;
+var valid0 = _errs207 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["access.denied"] !== undefined){
-let data94 = data["access.denied"];
-const _errs203 = errors;
-if(errors === _errs203){
-if(data94 && typeof data94 == "object" && !Array.isArray(data94)){
-let missing21;
-if(((data94.action === undefined) && (missing21 = "action")) || ((data94.count === undefined) && (missing21 = "count"))){
-validate71.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
+let data99 = data["access.denied"];
+const _errs215 = errors;
+if(errors === _errs215){
+if(data99 && typeof data99 == "object" && !Array.isArray(data99)){
+let missing23;
+if(((data99.action === undefined) && (missing23 = "action")) || ((data99.count === undefined) && (missing23 = "count"))){
+validate71.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
 return false;
 }
 else {
-if(data94.action !== undefined){
-let data95 = data94.action;
-const _errs205 = errors;
-if(errors === _errs205){
-if(typeof data95 === "string"){
-if(data95.length > 128 && func2(data95) > 128){
+if(data99.action !== undefined){
+let data100 = data99.action;
+const _errs217 = errors;
+if(errors === _errs217){
+if(typeof data100 === "string"){
+if(data100.length > 128 && func2(data100) > 128){
 validate71.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -9069,32 +9174,32 @@ validate71.errors = [{instancePath:instancePath+"/access.denied/action",schemaPa
 return false;
 }
 }
-var valid54 = _errs205 === errors;
+var valid58 = _errs217 === errors;
 }
 else {
-var valid54 = true;
+var valid58 = true;
 }
-if(valid54){
-if(data94.count !== undefined){
-let data96 = data94.count;
-const _errs207 = errors;
-const _errs208 = errors;
-if(!(((typeof data96 == "number") && (!(data96 % 1) && !isNaN(data96))) && (isFinite(data96)))){
+if(valid58){
+if(data99.count !== undefined){
+let data101 = data99.count;
+const _errs219 = errors;
+const _errs220 = errors;
+if(!(((typeof data101 == "number") && (!(data101 % 1) && !isNaN(data101))) && (isFinite(data101)))){
 validate71.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs208){
-if((typeof data96 == "number") && (isFinite(data96))){
-if(data96 < 0 || isNaN(data96)){
+if(errors === _errs220){
+if((typeof data101 == "number") && (isFinite(data101))){
+if(data101 < 0 || isNaN(data101)){
 validate71.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid54 = _errs207 === errors;
+var valid58 = _errs219 === errors;
 }
 else {
-var valid54 = true;
+var valid58 = true;
 }
 }
 }
@@ -9104,68 +9209,68 @@ validate71.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/p
 return false;
 }
 }
-var valid0 = _errs203 === errors;
+var valid0 = _errs215 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.created"] !== undefined){
-const _errs210 = errors;
+const _errs222 = errors;
 if(!(validate97(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
 vErrors = vErrors === null ? validate97.errors : vErrors.concat(validate97.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs210 === errors;
+var valid0 = _errs222 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.read"] !== undefined){
-const _errs211 = errors;
+const _errs223 = errors;
 if(!(validate97(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
 vErrors = vErrors === null ? validate97.errors : vErrors.concat(validate97.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs211 === errors;
+var valid0 = _errs223 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.all_read"] !== undefined){
-let data99 = data["notification.all_read"];
-const _errs212 = errors;
-if(errors === _errs212){
-if(!(data99 && typeof data99 == "object" && !Array.isArray(data99))){
+let data104 = data["notification.all_read"];
+const _errs224 = errors;
+if(errors === _errs224){
+if(!(data104 && typeof data104 == "object" && !Array.isArray(data104))){
 validate71.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs212 === errors;
+var valid0 = _errs224 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.closed"] !== undefined){
-let data100 = data["notification.closed"];
-const _errs214 = errors;
-if(errors === _errs214){
-if(data100 && typeof data100 == "object" && !Array.isArray(data100)){
-let missing22;
-if((data100.key === undefined) && (missing22 = "key")){
-validate71.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
+let data105 = data["notification.closed"];
+const _errs226 = errors;
+if(errors === _errs226){
+if(data105 && typeof data105 == "object" && !Array.isArray(data105)){
+let missing24;
+if((data105.key === undefined) && (missing24 = "key")){
+validate71.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
 return false;
 }
 else {
-if(data100.key !== undefined){
-let data101 = data100.key;
-const _errs216 = errors;
-if(errors === _errs216){
-if(typeof data101 === "string"){
-if(data101.length > 512 && func2(data101) > 512){
+if(data105.key !== undefined){
+let data106 = data105.key;
+const _errs228 = errors;
+if(errors === _errs228){
+if(typeof data106 === "string"){
+if(data106.length > 512 && func2(data106) > 512){
 validate71.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -9183,84 +9288,84 @@ validate71.errors = [{instancePath:instancePath+"/notification.closed",schemaPat
 return false;
 }
 }
-var valid0 = _errs214 === errors;
+var valid0 = _errs226 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.created"] !== undefined){
-let data102 = data["repository.created"];
-const _errs218 = errors;
-if(errors === _errs218){
-if(!(data102 && typeof data102 == "object" && !Array.isArray(data102))){
+let data107 = data["repository.created"];
+const _errs230 = errors;
+if(errors === _errs230){
+if(!(data107 && typeof data107 == "object" && !Array.isArray(data107))){
 validate71.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs218 === errors;
+var valid0 = _errs230 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.changed"] !== undefined){
-let data103 = data["repository.changed"];
-const _errs220 = errors;
-if(errors === _errs220){
-if(!(data103 && typeof data103 == "object" && !Array.isArray(data103))){
+let data108 = data["repository.changed"];
+const _errs232 = errors;
+if(errors === _errs232){
+if(!(data108 && typeof data108 == "object" && !Array.isArray(data108))){
 validate71.errors = [{instancePath:instancePath+"/repository.changed",schemaPath:"#/properties/repository.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs220 === errors;
+var valid0 = _errs232 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.deleted"] !== undefined){
-let data104 = data["repository.deleted"];
-const _errs222 = errors;
-if(errors === _errs222){
-if(!(data104 && typeof data104 == "object" && !Array.isArray(data104))){
+let data109 = data["repository.deleted"];
+const _errs234 = errors;
+if(errors === _errs234){
+if(!(data109 && typeof data109 == "object" && !Array.isArray(data109))){
 validate71.errors = [{instancePath:instancePath+"/repository.deleted",schemaPath:"#/properties/repository.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs222 === errors;
+var valid0 = _errs234 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data105 = data["mcp_server.changed"];
-const _errs224 = errors;
-if(errors === _errs224){
-if(data105 && typeof data105 == "object" && !Array.isArray(data105)){
-let missing23;
-if((data105.name === undefined) && (missing23 = "name")){
-validate71.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
+let data110 = data["mcp_server.changed"];
+const _errs236 = errors;
+if(errors === _errs236){
+if(data110 && typeof data110 == "object" && !Array.isArray(data110)){
+let missing25;
+if((data110.name === undefined) && (missing25 = "name")){
+validate71.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
 return false;
 }
 else {
-if(data105.name !== undefined){
-let data106 = data105.name;
-const _errs227 = errors;
-if(errors === _errs227){
-if(typeof data106 === "string"){
-if(data106.length > 64 && func2(data106) > 64){
+if(data110.name !== undefined){
+let data111 = data110.name;
+const _errs239 = errors;
+if(errors === _errs239){
+if(typeof data111 === "string"){
+if(data111.length > 64 && func2(data111) > 64){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data106.length < 1){
+if(data111.length < 1){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern67.test(data106)){
+if(!pattern69.test(data111)){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -9280,39 +9385,39 @@ validate71.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath
 return false;
 }
 }
-var valid0 = _errs224 === errors;
+var valid0 = _errs236 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data107 = data["mcp_server.deleted"];
-const _errs229 = errors;
-if(errors === _errs229){
-if(data107 && typeof data107 == "object" && !Array.isArray(data107)){
-let missing24;
-if((data107.name === undefined) && (missing24 = "name")){
-validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
+let data112 = data["mcp_server.deleted"];
+const _errs241 = errors;
+if(errors === _errs241){
+if(data112 && typeof data112 == "object" && !Array.isArray(data112)){
+let missing26;
+if((data112.name === undefined) && (missing26 = "name")){
+validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
 return false;
 }
 else {
-if(data107.name !== undefined){
-let data108 = data107.name;
-const _errs232 = errors;
-if(errors === _errs232){
-if(typeof data108 === "string"){
-if(data108.length > 64 && func2(data108) > 64){
+if(data112.name !== undefined){
+let data113 = data112.name;
+const _errs244 = errors;
+if(errors === _errs244){
+if(typeof data113 === "string"){
+if(data113.length > 64 && func2(data113) > 64){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data108.length < 1){
+if(data113.length < 1){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern67.test(data108)){
+if(!pattern69.test(data113)){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -9332,119 +9437,17 @@ validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath
 return false;
 }
 }
-var valid0 = _errs229 === errors;
+var valid0 = _errs241 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["room.changed"] !== undefined){
-const _errs234 = errors;
+const _errs246 = errors;
 if(!(validate86(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
 vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs234 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs235 = errors;
-if(!(validate86(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs235 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.created"] !== undefined){
-let data111 = data["api_key.created"];
-const _errs236 = errors;
-if(errors === _errs236){
-if(!(data111 && typeof data111 == "object" && !Array.isArray(data111))){
-validate71.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs236 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data112 = data["api_key.changed"];
-const _errs238 = errors;
-if(errors === _errs238){
-if(!(data112 && typeof data112 == "object" && !Array.isArray(data112))){
-validate71.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs238 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data113 = data["api_key.rotated"];
-const _errs240 = errors;
-if(errors === _errs240){
-if(!(data113 && typeof data113 == "object" && !Array.isArray(data113))){
-validate71.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs240 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data114 = data["api_key.deleted"];
-const _errs242 = errors;
-if(errors === _errs242){
-if(!(data114 && typeof data114 == "object" && !Array.isArray(data114))){
-validate71.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs242 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["role.created"] !== undefined){
-let data115 = data["role.created"];
-const _errs244 = errors;
-if(errors === _errs244){
-if(!(data115 && typeof data115 == "object" && !Array.isArray(data115))){
-validate71.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs244 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["role.changed"] !== undefined){
-let data116 = data["role.changed"];
-const _errs246 = errors;
-if(errors === _errs246){
-if(!(data116 && typeof data116 == "object" && !Array.isArray(data116))){
-validate71.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs246 === errors;
 }
@@ -9452,12 +9455,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.deleted"] !== undefined){
-let data117 = data["role.deleted"];
+if(data["room.deleted"] !== undefined){
+const _errs247 = errors;
+if(!(validate86(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs247 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.created"] !== undefined){
+let data116 = data["api_key.created"];
 const _errs248 = errors;
 if(errors === _errs248){
-if(!(data117 && typeof data117 == "object" && !Array.isArray(data117))){
-validate71.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data116 && typeof data116 == "object" && !Array.isArray(data116))){
+validate71.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9467,11 +9482,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.dead"] !== undefined){
+if(data["api_key.changed"] !== undefined){
+let data117 = data["api_key.changed"];
 const _errs250 = errors;
-if(!(validate102(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
-errors = vErrors.length;
+if(errors === _errs250){
+if(!(data117 && typeof data117 == "object" && !Array.isArray(data117))){
+validate71.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs250 === errors;
 }
@@ -9479,23 +9497,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs251 = errors;
-if(!(validate102(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs251 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.retried"] !== undefined){
+if(data["api_key.rotated"] !== undefined){
+let data118 = data["api_key.rotated"];
 const _errs252 = errors;
-if(!(validate102(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
-errors = vErrors.length;
+if(errors === _errs252){
+if(!(data118 && typeof data118 == "object" && !Array.isArray(data118))){
+validate71.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs252 === errors;
 }
@@ -9503,68 +9512,59 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data121 = data["sign_in_provider.created"];
-const _errs253 = errors;
-if(errors === _errs253){
+if(data["api_key.deleted"] !== undefined){
+let data119 = data["api_key.deleted"];
+const _errs254 = errors;
+if(errors === _errs254){
+if(!(data119 && typeof data119 == "object" && !Array.isArray(data119))){
+validate71.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs254 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["role.created"] !== undefined){
+let data120 = data["role.created"];
+const _errs256 = errors;
+if(errors === _errs256){
+if(!(data120 && typeof data120 == "object" && !Array.isArray(data120))){
+validate71.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs256 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["role.changed"] !== undefined){
+let data121 = data["role.changed"];
+const _errs258 = errors;
+if(errors === _errs258){
 if(!(data121 && typeof data121 == "object" && !Array.isArray(data121))){
-validate71.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs253 === errors;
+var valid0 = _errs258 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data122 = data["sign_in_provider.changed"];
-const _errs255 = errors;
-if(errors === _errs255){
-if(!(data122 && typeof data122 == "object" && !Array.isArray(data122))){
-validate71.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs255 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data123 = data["sign_in_provider.deleted"];
-const _errs257 = errors;
-if(errors === _errs257){
-if(!(data123 && typeof data123 == "object" && !Array.isArray(data123))){
-validate71.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs257 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.changed"] !== undefined){
-const _errs259 = errors;
-if(!(validate86(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs259 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.deleted"] !== undefined){
+if(data["role.deleted"] !== undefined){
+let data122 = data["role.deleted"];
 const _errs260 = errors;
-if(!(validate86(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
+if(errors === _errs260){
+if(!(data122 && typeof data122 == "object" && !Array.isArray(data122))){
+validate71.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs260 === errors;
 }
@@ -9572,29 +9572,134 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["job.dead"] !== undefined){
+const _errs262 = errors;
+if(!(validate102(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs262 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["job.cancelled"] !== undefined){
+const _errs263 = errors;
+if(!(validate102(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs263 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["job.retried"] !== undefined){
+const _errs264 = errors;
+if(!(validate102(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs264 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.created"] !== undefined){
+let data126 = data["sign_in_provider.created"];
+const _errs265 = errors;
+if(errors === _errs265){
+if(!(data126 && typeof data126 == "object" && !Array.isArray(data126))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs265 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.changed"] !== undefined){
+let data127 = data["sign_in_provider.changed"];
+const _errs267 = errors;
+if(errors === _errs267){
+if(!(data127 && typeof data127 == "object" && !Array.isArray(data127))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs267 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data128 = data["sign_in_provider.deleted"];
+const _errs269 = errors;
+if(errors === _errs269){
+if(!(data128 && typeof data128 == "object" && !Array.isArray(data128))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs269 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs271 = errors;
+if(!(validate86(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs271 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.deleted"] !== undefined){
+const _errs272 = errors;
+if(!(validate86(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs272 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data126 = data["credential.key_rotated"];
-const _errs261 = errors;
-if(errors === _errs261){
-if(data126 && typeof data126 == "object" && !Array.isArray(data126)){
-let missing25;
-if(((data126.keyId === undefined) && (missing25 = "keyId")) || ((data126.count === undefined) && (missing25 = "count"))){
-validate71.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
+let data131 = data["credential.key_rotated"];
+const _errs273 = errors;
+if(errors === _errs273){
+if(data131 && typeof data131 == "object" && !Array.isArray(data131)){
+let missing27;
+if(((data131.keyId === undefined) && (missing27 = "keyId")) || ((data131.count === undefined) && (missing27 = "count"))){
+validate71.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
 return false;
 }
 else {
-if(data126.keyId !== undefined){
-let data127 = data126.keyId;
-const _errs263 = errors;
-const _errs264 = errors;
-if(errors === _errs264){
-if(typeof data127 === "string"){
-if(data127.length > 64 && func2(data127) > 64){
+if(data131.keyId !== undefined){
+let data132 = data131.keyId;
+const _errs275 = errors;
+const _errs276 = errors;
+if(errors === _errs276){
+if(typeof data132 === "string"){
+if(data132.length > 64 && func2(data132) > 64){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data127.length < 1){
+if(data132.length < 1){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -9605,32 +9710,32 @@ validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",
 return false;
 }
 }
-var valid61 = _errs263 === errors;
+var valid65 = _errs275 === errors;
 }
 else {
-var valid61 = true;
+var valid65 = true;
 }
-if(valid61){
-if(data126.count !== undefined){
-let data128 = data126.count;
-const _errs266 = errors;
-const _errs267 = errors;
-if(!(((typeof data128 == "number") && (!(data128 % 1) && !isNaN(data128))) && (isFinite(data128)))){
+if(valid65){
+if(data131.count !== undefined){
+let data133 = data131.count;
+const _errs278 = errors;
+const _errs279 = errors;
+if(!(((typeof data133 == "number") && (!(data133 % 1) && !isNaN(data133))) && (isFinite(data133)))){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs267){
-if((typeof data128 == "number") && (isFinite(data128))){
-if(data128 < 0 || isNaN(data128)){
+if(errors === _errs279){
+if((typeof data133 == "number") && (isFinite(data133))){
+if(data133 < 0 || isNaN(data133)){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid61 = _errs266 === errors;
+var valid65 = _errs278 === errors;
 }
 else {
-var valid61 = true;
+var valid65 = true;
 }
 }
 }
@@ -9640,39 +9745,39 @@ validate71.errors = [{instancePath:instancePath+"/credential.key_rotated",schema
 return false;
 }
 }
-var valid0 = _errs261 === errors;
+var valid0 = _errs273 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data129 = data["personal_credential.changed"];
-const _errs269 = errors;
-if(errors === _errs269){
-if(data129 && typeof data129 == "object" && !Array.isArray(data129)){
-let missing26;
-if((data129.name === undefined) && (missing26 = "name")){
-validate71.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
+let data134 = data["personal_credential.changed"];
+const _errs281 = errors;
+if(errors === _errs281){
+if(data134 && typeof data134 == "object" && !Array.isArray(data134)){
+let missing28;
+if((data134.name === undefined) && (missing28 = "name")){
+validate71.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
 return false;
 }
 else {
-if(data129.name !== undefined){
-let data130 = data129.name;
-const _errs272 = errors;
-if(errors === _errs272){
-if(typeof data130 === "string"){
-if(data130.length > 100 && func2(data130) > 100){
+if(data134.name !== undefined){
+let data135 = data134.name;
+const _errs284 = errors;
+if(errors === _errs284){
+if(typeof data135 === "string"){
+if(data135.length > 100 && func2(data135) > 100){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data130.length < 1){
+if(data135.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data130)){
+if(!pattern25.test(data135)){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -9692,39 +9797,39 @@ validate71.errors = [{instancePath:instancePath+"/personal_credential.changed",s
 return false;
 }
 }
-var valid0 = _errs269 === errors;
+var valid0 = _errs281 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data131 = data["personal_credential.deleted"];
-const _errs274 = errors;
-if(errors === _errs274){
-if(data131 && typeof data131 == "object" && !Array.isArray(data131)){
-let missing27;
-if((data131.name === undefined) && (missing27 = "name")){
-validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
+let data136 = data["personal_credential.deleted"];
+const _errs286 = errors;
+if(errors === _errs286){
+if(data136 && typeof data136 == "object" && !Array.isArray(data136)){
+let missing29;
+if((data136.name === undefined) && (missing29 = "name")){
+validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
 return false;
 }
 else {
-if(data131.name !== undefined){
-let data132 = data131.name;
-const _errs277 = errors;
-if(errors === _errs277){
-if(typeof data132 === "string"){
-if(data132.length > 100 && func2(data132) > 100){
+if(data136.name !== undefined){
+let data137 = data136.name;
+const _errs289 = errors;
+if(errors === _errs289){
+if(typeof data137 === "string"){
+if(data137.length > 100 && func2(data137) > 100){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data132.length < 1){
+if(data137.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data132)){
+if(!pattern25.test(data137)){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -9744,39 +9849,39 @@ validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted",s
 return false;
 }
 }
-var valid0 = _errs274 === errors;
+var valid0 = _errs286 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data133 = data["personal_sign_in.started"];
-const _errs279 = errors;
-if(errors === _errs279){
-if(data133 && typeof data133 == "object" && !Array.isArray(data133)){
-let missing28;
-if((data133.agentType === undefined) && (missing28 = "agentType")){
-validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
+let data138 = data["personal_sign_in.started"];
+const _errs291 = errors;
+if(errors === _errs291){
+if(data138 && typeof data138 == "object" && !Array.isArray(data138)){
+let missing30;
+if((data138.agentType === undefined) && (missing30 = "agentType")){
+validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
 return false;
 }
 else {
-if(data133.agentType !== undefined){
-let data134 = data133.agentType;
-const _errs282 = errors;
-if(errors === _errs282){
-if(typeof data134 === "string"){
-if(data134.length > 64 && func2(data134) > 64){
+if(data138.agentType !== undefined){
+let data139 = data138.agentType;
+const _errs294 = errors;
+if(errors === _errs294){
+if(typeof data139 === "string"){
+if(data139.length > 64 && func2(data139) > 64){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data134.length < 1){
+if(data139.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern1.test(data134)){
+if(!pattern1.test(data139)){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -9796,39 +9901,39 @@ validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started",sche
 return false;
 }
 }
-var valid0 = _errs279 === errors;
+var valid0 = _errs291 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data135 = data["personal_sign_in.created"];
-const _errs284 = errors;
-if(errors === _errs284){
-if(data135 && typeof data135 == "object" && !Array.isArray(data135)){
-let missing29;
-if((data135.agentType === undefined) && (missing29 = "agentType")){
-validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
+let data140 = data["personal_sign_in.created"];
+const _errs296 = errors;
+if(errors === _errs296){
+if(data140 && typeof data140 == "object" && !Array.isArray(data140)){
+let missing31;
+if((data140.agentType === undefined) && (missing31 = "agentType")){
+validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
 return false;
 }
 else {
-if(data135.agentType !== undefined){
-let data136 = data135.agentType;
-const _errs287 = errors;
-if(errors === _errs287){
-if(typeof data136 === "string"){
-if(data136.length > 64 && func2(data136) > 64){
+if(data140.agentType !== undefined){
+let data141 = data140.agentType;
+const _errs299 = errors;
+if(errors === _errs299){
+if(typeof data141 === "string"){
+if(data141.length > 64 && func2(data141) > 64){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data136.length < 1){
+if(data141.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern1.test(data136)){
+if(!pattern1.test(data141)){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -9848,39 +9953,39 @@ validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created",sche
 return false;
 }
 }
-var valid0 = _errs284 === errors;
+var valid0 = _errs296 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data137 = data["personal_sign_in.deleted"];
-const _errs289 = errors;
-if(errors === _errs289){
-if(data137 && typeof data137 == "object" && !Array.isArray(data137)){
-let missing30;
-if((data137.agentType === undefined) && (missing30 = "agentType")){
-validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
+let data142 = data["personal_sign_in.deleted"];
+const _errs301 = errors;
+if(errors === _errs301){
+if(data142 && typeof data142 == "object" && !Array.isArray(data142)){
+let missing32;
+if((data142.agentType === undefined) && (missing32 = "agentType")){
+validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
 return false;
 }
 else {
-if(data137.agentType !== undefined){
-let data138 = data137.agentType;
-const _errs292 = errors;
-if(errors === _errs292){
-if(typeof data138 === "string"){
-if(data138.length > 64 && func2(data138) > 64){
+if(data142.agentType !== undefined){
+let data143 = data142.agentType;
+const _errs304 = errors;
+if(errors === _errs304){
+if(typeof data143 === "string"){
+if(data143.length > 64 && func2(data143) > 64){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data138.length < 1){
+if(data143.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern1.test(data138)){
+if(!pattern1.test(data143)){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -9900,178 +10005,178 @@ validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",sche
 return false;
 }
 }
-var valid0 = _errs289 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.connected"] !== undefined){
-let data139 = data["integration.connected"];
-const _errs294 = errors;
-if(errors === _errs294){
-if(!(data139 && typeof data139 == "object" && !Array.isArray(data139))){
-validate71.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs294 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.changed"] !== undefined){
-let data140 = data["integration.changed"];
-const _errs296 = errors;
-if(errors === _errs296){
-if(!(data140 && typeof data140 == "object" && !Array.isArray(data140))){
-validate71.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs296 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data141 = data["integration.disconnected"];
-const _errs298 = errors;
-if(errors === _errs298){
-if(!(data141 && typeof data141 == "object" && !Array.isArray(data141))){
-validate71.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs298 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["issue.created"] !== undefined){
-const _errs300 = errors;
-if(!(validate108(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs300 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs301 = errors;
-if(!(validate108(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs301 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["integration.connected"] !== undefined){
+let data144 = data["integration.connected"];
+const _errs306 = errors;
+if(errors === _errs306){
+if(!(data144 && typeof data144 == "object" && !Array.isArray(data144))){
+validate71.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs306 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["integration.changed"] !== undefined){
+let data145 = data["integration.changed"];
+const _errs308 = errors;
+if(errors === _errs308){
+if(!(data145 && typeof data145 == "object" && !Array.isArray(data145))){
+validate71.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs308 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["integration.disconnected"] !== undefined){
+let data146 = data["integration.disconnected"];
+const _errs310 = errors;
+if(errors === _errs310){
+if(!(data146 && typeof data146 == "object" && !Array.isArray(data146))){
+validate71.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs310 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["issue.created"] !== undefined){
+const _errs312 = errors;
+if(!(validate108(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs312 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["comment.created"] !== undefined){
+const _errs313 = errors;
+if(!(validate108(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs313 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["pull_request.created"] !== undefined){
-const _errs302 = errors;
+const _errs314 = errors;
 if(!(validate108(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
 vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs302 === errors;
+var valid0 = _errs314 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.created"] !== undefined){
-let data145 = data["webhook.created"];
-const _errs303 = errors;
-if(errors === _errs303){
-if(!(data145 && typeof data145 == "object" && !Array.isArray(data145))){
+let data150 = data["webhook.created"];
+const _errs315 = errors;
+if(errors === _errs315){
+if(!(data150 && typeof data150 == "object" && !Array.isArray(data150))){
 validate71.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs303 === errors;
+var valid0 = _errs315 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.changed"] !== undefined){
-let data146 = data["webhook.changed"];
-const _errs305 = errors;
-if(errors === _errs305){
-if(!(data146 && typeof data146 == "object" && !Array.isArray(data146))){
+let data151 = data["webhook.changed"];
+const _errs317 = errors;
+if(errors === _errs317){
+if(!(data151 && typeof data151 == "object" && !Array.isArray(data151))){
 validate71.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs305 === errors;
+var valid0 = _errs317 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.rotated"] !== undefined){
-let data147 = data["webhook.rotated"];
-const _errs307 = errors;
-if(errors === _errs307){
-if(!(data147 && typeof data147 == "object" && !Array.isArray(data147))){
+let data152 = data["webhook.rotated"];
+const _errs319 = errors;
+if(errors === _errs319){
+if(!(data152 && typeof data152 == "object" && !Array.isArray(data152))){
 validate71.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs307 === errors;
+var valid0 = _errs319 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.disabled"] !== undefined){
-let data148 = data["webhook.disabled"];
-const _errs309 = errors;
-if(errors === _errs309){
-if(data148 && typeof data148 == "object" && !Array.isArray(data148)){
-let missing31;
-if(((data148.reason === undefined) && (missing31 = "reason")) || ((data148.owner === undefined) && (missing31 = "owner"))){
-validate71.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
+let data153 = data["webhook.disabled"];
+const _errs321 = errors;
+if(errors === _errs321){
+if(data153 && typeof data153 == "object" && !Array.isArray(data153)){
+let missing33;
+if(((data153.reason === undefined) && (missing33 = "reason")) || ((data153.owner === undefined) && (missing33 = "owner"))){
+validate71.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
 return false;
 }
 else {
-if(data148.reason !== undefined){
-let data149 = data148.reason;
-const _errs311 = errors;
-if(typeof data149 !== "string"){
+if(data153.reason !== undefined){
+let data154 = data153.reason;
+const _errs323 = errors;
+if(typeof data154 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data149 === "gone") || (data149 === "failing"))){
+if(!((data154 === "gone") || (data154 === "failing"))){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema115.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid74 = _errs311 === errors;
+var valid78 = _errs323 === errors;
 }
 else {
-var valid74 = true;
+var valid78 = true;
 }
-if(valid74){
-if(data148.owner !== undefined){
-let data150 = data148.owner;
-const _errs313 = errors;
-const _errs314 = errors;
-if(errors === _errs314){
-if(typeof data150 === "string"){
-if(data150.length > 255 && func2(data150) > 255){
+if(valid78){
+if(data153.owner !== undefined){
+let data155 = data153.owner;
+const _errs325 = errors;
+const _errs326 = errors;
+if(errors === _errs326){
+if(typeof data155 === "string"){
+if(data155.length > 255 && func2(data155) > 255){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data150.length < 1){
+if(data155.length < 1){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -10082,10 +10187,10 @@ validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schema
 return false;
 }
 }
-var valid74 = _errs313 === errors;
+var valid78 = _errs325 === errors;
 }
 else {
-var valid74 = true;
+var valid78 = true;
 }
 }
 }
@@ -10095,59 +10200,59 @@ validate71.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs309 === errors;
+var valid0 = _errs321 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data151 = data["webhook.tested"];
-const _errs316 = errors;
-if(errors === _errs316){
-if(!(data151 && typeof data151 == "object" && !Array.isArray(data151))){
+let data156 = data["webhook.tested"];
+const _errs328 = errors;
+if(errors === _errs328){
+if(!(data156 && typeof data156 == "object" && !Array.isArray(data156))){
 validate71.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs316 === errors;
+var valid0 = _errs328 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data152 = data["webhook.deleted"];
-const _errs318 = errors;
-if(errors === _errs318){
-if(!(data152 && typeof data152 == "object" && !Array.isArray(data152))){
+let data157 = data["webhook.deleted"];
+const _errs330 = errors;
+if(errors === _errs330){
+if(!(data157 && typeof data157 == "object" && !Array.isArray(data157))){
 validate71.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs318 === errors;
+var valid0 = _errs330 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data153 = data["credits.granted"];
-const _errs320 = errors;
-if(errors === _errs320){
-if(data153 && typeof data153 == "object" && !Array.isArray(data153)){
-let missing32;
-if((data153.amount === undefined) && (missing32 = "amount")){
-validate71.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
+let data158 = data["credits.granted"];
+const _errs332 = errors;
+if(errors === _errs332){
+if(data158 && typeof data158 == "object" && !Array.isArray(data158)){
+let missing34;
+if((data158.amount === undefined) && (missing34 = "amount")){
+validate71.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
 return false;
 }
 else {
-if(data153.amount !== undefined){
-let data154 = data153.amount;
-const _errs323 = errors;
-if(errors === _errs323){
-if(typeof data154 === "string"){
-if(!pattern4.test(data154)){
+if(data158.amount !== undefined){
+let data159 = data158.amount;
+const _errs335 = errors;
+if(errors === _errs335){
+if(typeof data159 === "string"){
+if(!pattern4.test(data159)){
 validate71.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -10165,45 +10270,45 @@ validate71.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs320 === errors;
+var valid0 = _errs332 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data155 = data["budget.changed"];
-const _errs325 = errors;
-if(errors === _errs325){
-if(!(data155 && typeof data155 == "object" && !Array.isArray(data155))){
+let data160 = data["budget.changed"];
+const _errs337 = errors;
+if(errors === _errs337){
+if(!(data160 && typeof data160 == "object" && !Array.isArray(data160))){
 validate71.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs325 === errors;
+var valid0 = _errs337 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data156 = data["budget.exceeded"];
-const _errs327 = errors;
-if(errors === _errs327){
-if(data156 && typeof data156 == "object" && !Array.isArray(data156)){
-let missing33;
-if((data156.period === undefined) && (missing33 = "period")){
-validate71.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
+let data161 = data["budget.exceeded"];
+const _errs339 = errors;
+if(errors === _errs339){
+if(data161 && typeof data161 == "object" && !Array.isArray(data161)){
+let missing35;
+if((data161.period === undefined) && (missing35 = "period")){
+validate71.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
 return false;
 }
 else {
-if(data156.period !== undefined){
-let data157 = data156.period;
-if(typeof data157 !== "string"){
+if(data161.period !== undefined){
+let data162 = data161.period;
+if(typeof data162 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data157 === "day") || (data157 === "month"))){
+if(!((data162 === "day") || (data162 === "month"))){
 validate71.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema115.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
@@ -10215,158 +10320,65 @@ validate71.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs327 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.created"] !== undefined){
-let data158 = data["automation.created"];
-const _errs331 = errors;
-if(errors === _errs331){
-if(!(data158 && typeof data158 == "object" && !Array.isArray(data158))){
-validate71.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs331 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.changed"] !== undefined){
-let data159 = data["automation.changed"];
-const _errs333 = errors;
-if(errors === _errs333){
-if(!(data159 && typeof data159 == "object" && !Array.isArray(data159))){
-validate71.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs333 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.paused"] !== undefined){
-let data160 = data["automation.paused"];
-const _errs335 = errors;
-if(errors === _errs335){
-if(!(data160 && typeof data160 == "object" && !Array.isArray(data160))){
-validate71.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs335 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.resumed"] !== undefined){
-let data161 = data["automation.resumed"];
-const _errs337 = errors;
-if(errors === _errs337){
-if(!(data161 && typeof data161 == "object" && !Array.isArray(data161))){
-validate71.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs337 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.deleted"] !== undefined){
-let data162 = data["automation.deleted"];
-const _errs339 = errors;
-if(errors === _errs339){
-if(!(data162 && typeof data162 == "object" && !Array.isArray(data162))){
-validate71.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs339 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.created"] !== undefined){
-let data163 = data["automation_run.created"];
-const _errs341 = errors;
-if(errors === _errs341){
-if(data163 && typeof data163 == "object" && !Array.isArray(data163)){
-let missing34;
-if(((data163.runId === undefined) && (missing34 = "runId")) || ((data163.cause === undefined) && (missing34 = "cause"))){
-validate71.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
-return false;
-}
-else {
-if(data163.runId !== undefined){
-let data164 = data163.runId;
+if(data["automation.created"] !== undefined){
+let data163 = data["automation.created"];
 const _errs343 = errors;
-const _errs344 = errors;
-if(typeof data164 === "string"){
-func3(data164, data163, "runId");
-}
-if(errors === _errs344){
-if(typeof data164 === "string"){
-if(!pattern0.test(data164)){
-validate71.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+if(errors === _errs343){
+if(!(data163 && typeof data163 == "object" && !Array.isArray(data163))){
+validate71.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-else {
-validate71.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid79 = _errs343 === errors;
-}
-else {
-var valid79 = true;
-}
-if(valid79){
-if(data163.cause !== undefined){
-let data165 = data163.cause;
-const _errs346 = errors;
-if(typeof data165 !== "string"){
-validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((((data165 === "schedule") || (data165 === "interval")) || (data165 === "event")) || (data165 === "webhook")) || (data165 === "user"))){
-validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema188.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid79 = _errs346 === errors;
-}
-else {
-var valid79 = true;
-}
-}
-}
-}
-else {
-validate71.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs341 === errors;
+var valid0 = _errs343 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.started"] !== undefined){
+if(data["automation.changed"] !== undefined){
+let data164 = data["automation.changed"];
+const _errs345 = errors;
+if(errors === _errs345){
+if(!(data164 && typeof data164 == "object" && !Array.isArray(data164))){
+validate71.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs345 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.paused"] !== undefined){
+let data165 = data["automation.paused"];
+const _errs347 = errors;
+if(errors === _errs347){
+if(!(data165 && typeof data165 == "object" && !Array.isArray(data165))){
+validate71.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs347 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.resumed"] !== undefined){
+let data166 = data["automation.resumed"];
 const _errs349 = errors;
-if(!(validate112(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
-vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
-errors = vErrors.length;
+if(errors === _errs349){
+if(!(data166 && typeof data166 == "object" && !Array.isArray(data166))){
+validate71.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs349 === errors;
 }
@@ -10374,70 +10386,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.waiting"] !== undefined){
-const _errs350 = errors;
-if(!(validate112(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
-vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs350 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.decided"] !== undefined){
-let data168 = data["automation_run.decided"];
+if(data["automation.deleted"] !== undefined){
+let data167 = data["automation.deleted"];
 const _errs351 = errors;
 if(errors === _errs351){
-if(data168 && typeof data168 == "object" && !Array.isArray(data168)){
-let missing35;
-if(((data168.runId === undefined) && (missing35 = "runId")) || ((data168.approved === undefined) && (missing35 = "approved"))){
-validate71.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
-return false;
-}
-else {
-if(data168.runId !== undefined){
-let data169 = data168.runId;
-const _errs353 = errors;
-const _errs354 = errors;
-if(typeof data169 === "string"){
-func3(data169, data168, "runId");
-}
-if(errors === _errs354){
-if(typeof data169 === "string"){
-if(!pattern0.test(data169)){
-validate71.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate71.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid82 = _errs353 === errors;
-}
-else {
-var valid82 = true;
-}
-if(valid82){
-if(data168.approved !== undefined){
-const _errs356 = errors;
-if(typeof data168.approved !== "boolean"){
-validate71.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid82 = _errs356 === errors;
-}
-else {
-var valid82 = true;
-}
-}
-}
-}
-else {
-validate71.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data167 && typeof data167 == "object" && !Array.isArray(data167))){
+validate71.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10447,39 +10401,190 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.succeeded"] !== undefined){
+if(data["automation_run.created"] !== undefined){
+let data168 = data["automation_run.created"];
+const _errs353 = errors;
+if(errors === _errs353){
+if(data168 && typeof data168 == "object" && !Array.isArray(data168)){
+let missing36;
+if(((data168.runId === undefined) && (missing36 = "runId")) || ((data168.cause === undefined) && (missing36 = "cause"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
+return false;
+}
+else {
+if(data168.runId !== undefined){
+let data169 = data168.runId;
+const _errs355 = errors;
+const _errs356 = errors;
+if(typeof data169 === "string"){
+func3(data169, data168, "runId");
+}
+if(errors === _errs356){
+if(typeof data169 === "string"){
+if(!pattern0.test(data169)){
+validate71.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid83 = _errs355 === errors;
+}
+else {
+var valid83 = true;
+}
+if(valid83){
+if(data168.cause !== undefined){
+let data170 = data168.cause;
 const _errs358 = errors;
+if(typeof data170 !== "string"){
+validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((((data170 === "schedule") || (data170 === "interval")) || (data170 === "event")) || (data170 === "webhook")) || (data170 === "user"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema190.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid83 = _errs358 === errors;
+}
+else {
+var valid83 = true;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs353 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.started"] !== undefined){
+const _errs361 = errors;
+if(!(validate112(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
+vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs361 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.waiting"] !== undefined){
+const _errs362 = errors;
+if(!(validate112(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs362 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.decided"] !== undefined){
+let data173 = data["automation_run.decided"];
+const _errs363 = errors;
+if(errors === _errs363){
+if(data173 && typeof data173 == "object" && !Array.isArray(data173)){
+let missing37;
+if(((data173.runId === undefined) && (missing37 = "runId")) || ((data173.approved === undefined) && (missing37 = "approved"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
+return false;
+}
+else {
+if(data173.runId !== undefined){
+let data174 = data173.runId;
+const _errs365 = errors;
+const _errs366 = errors;
+if(typeof data174 === "string"){
+func3(data174, data173, "runId");
+}
+if(errors === _errs366){
+if(typeof data174 === "string"){
+if(!pattern0.test(data174)){
+validate71.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid86 = _errs365 === errors;
+}
+else {
+var valid86 = true;
+}
+if(valid86){
+if(data173.approved !== undefined){
+const _errs368 = errors;
+if(typeof data173.approved !== "boolean"){
+validate71.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid86 = _errs368 === errors;
+}
+else {
+var valid86 = true;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs363 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.succeeded"] !== undefined){
+const _errs370 = errors;
 if(!(validate112(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs358 === errors;
+var valid0 = _errs370 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data172 = data["automation_run.failed"];
-const _errs359 = errors;
-if(errors === _errs359){
-if(data172 && typeof data172 == "object" && !Array.isArray(data172)){
-let missing36;
-if(((data172.runId === undefined) && (missing36 = "runId")) || ((data172.code === undefined) && (missing36 = "code"))){
-validate71.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
+let data177 = data["automation_run.failed"];
+const _errs371 = errors;
+if(errors === _errs371){
+if(data177 && typeof data177 == "object" && !Array.isArray(data177)){
+let missing38;
+if(((data177.runId === undefined) && (missing38 = "runId")) || ((data177.code === undefined) && (missing38 = "code"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
 return false;
 }
 else {
-if(data172.runId !== undefined){
-let data173 = data172.runId;
-const _errs361 = errors;
-const _errs362 = errors;
-if(typeof data173 === "string"){
-func3(data173, data172, "runId");
+if(data177.runId !== undefined){
+let data178 = data177.runId;
+const _errs373 = errors;
+const _errs374 = errors;
+if(typeof data178 === "string"){
+func3(data178, data177, "runId");
 }
-if(errors === _errs362){
-if(typeof data173 === "string"){
-if(!pattern0.test(data173)){
+if(errors === _errs374){
+if(typeof data178 === "string"){
+if(!pattern0.test(data178)){
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10489,27 +10594,27 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.failed/runId",s
 return false;
 }
 }
-var valid84 = _errs361 === errors;
+var valid88 = _errs373 === errors;
 }
 else {
-var valid84 = true;
+var valid88 = true;
 }
-if(valid84){
-if(data172.code !== undefined){
-let data174 = data172.code;
-const _errs364 = errors;
-if(typeof data174 !== "string"){
+if(valid88){
+if(data177.code !== undefined){
+let data179 = data177.code;
+const _errs376 = errors;
+if(typeof data179 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data174 === "INVALID_JSON") || (data174 === "INVALID_MESSAGE")) || (data174 === "INVALID_REQUEST")) || (data174 === "METHOD_NOT_FOUND")) || (data174 === "REQUEST_CANCELLED")) || (data174 === "MESSAGE_TOO_LARGE")) || (data174 === "UNAUTHENTICATED")) || (data174 === "AUTH_FAILED")) || (data174 === "AUTH_TIMEOUT")) || (data174 === "AUTH_RATE_LIMITED")) || (data174 === "FORBIDDEN")) || (data174 === "STEP_UP_REQUIRED")) || (data174 === "RATE_LIMITED")) || (data174 === "PROTOCOL_VERSION_MISMATCH")) || (data174 === "SESSION_NOT_FOUND")) || (data174 === "SESSION_ARCHIVED")) || (data174 === "INVALID_STATE")) || (data174 === "TURN_IN_PROGRESS")) || (data174 === "NO_ACTIVE_TURN")) || (data174 === "QUESTION_NOT_FOUND")) || (data174 === "FILE_NOT_FOUND")) || (data174 === "ITERATION_NOT_FOUND")) || (data174 === "PATH_OUTSIDE_WORKSPACE")) || (data174 === "FILE_TOO_LARGE")) || (data174 === "RANGE_NOT_SATISFIABLE")) || (data174 === "QUOTA_EXCEEDED")) || (data174 === "UNSUPPORTED_MEDIA_TYPE")) || (data174 === "OBJECTS_UNAVAILABLE")) || (data174 === "QUEUE_FULL")) || (data174 === "TURN_NOT_QUEUED")) || (data174 === "AGENT_NOT_FOUND")) || (data174 === "AGENT_UNAVAILABLE")) || (data174 === "AGENT_FAILED")) || (data174 === "UPSTREAM_TIMEOUT")) || (data174 === "GATEWAY_RESTARTED")) || (data174 === "INSUFFICIENT_CREDITS")) || (data174 === "BUDGET_EXCEEDED")) || (data174 === "ROOM_NOT_FOUND")) || (data174 === "ROOM_EXISTS")) || (data174 === "ROOM_FULL")) || (data174 === "JOIN_DENIED")) || (data174 === "EVENT_NOT_ALLOWED")) || (data174 === "VALIDATION_FAILED")) || (data174 === "MEMBER_NOT_FOUND")) || (data174 === "LAST_OWNER")) || (data174 === "TENANT_SUSPENDED")) || (data174 === "TENANT_ARCHIVED")) || (data174 === "NOT_FOUND")) || (data174 === "CONFLICT")) || (data174 === "VERSION_CONFLICT")) || (data174 === "PRECONDITION_FAILED")) || (data174 === "INTEGRATION_NOT_CONNECTED")) || (data174 === "INTEGRATION_REFUSED")) || (data174 === "INTEGRATION_UNAVAILABLE")) || (data174 === "CONFIG_UNAVAILABLE")) || (data174 === "COMPACTED")) || (data174 === "SLOW_CONSUMER")) || (data174 === "SHUTTING_DOWN")) || (data174 === "OWNER_UNAVAILABLE")) || (data174 === "OUTCOME_UNKNOWN")) || (data174 === "INTERNAL"))){
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data179 === "INVALID_JSON") || (data179 === "INVALID_MESSAGE")) || (data179 === "INVALID_REQUEST")) || (data179 === "METHOD_NOT_FOUND")) || (data179 === "REQUEST_CANCELLED")) || (data179 === "MESSAGE_TOO_LARGE")) || (data179 === "UNAUTHENTICATED")) || (data179 === "AUTH_FAILED")) || (data179 === "AUTH_TIMEOUT")) || (data179 === "AUTH_RATE_LIMITED")) || (data179 === "FORBIDDEN")) || (data179 === "STEP_UP_REQUIRED")) || (data179 === "RATE_LIMITED")) || (data179 === "PROTOCOL_VERSION_MISMATCH")) || (data179 === "SESSION_NOT_FOUND")) || (data179 === "SESSION_ARCHIVED")) || (data179 === "INVALID_STATE")) || (data179 === "TURN_IN_PROGRESS")) || (data179 === "NO_ACTIVE_TURN")) || (data179 === "QUESTION_NOT_FOUND")) || (data179 === "FILE_NOT_FOUND")) || (data179 === "ITERATION_NOT_FOUND")) || (data179 === "PATH_OUTSIDE_WORKSPACE")) || (data179 === "FILE_TOO_LARGE")) || (data179 === "RANGE_NOT_SATISFIABLE")) || (data179 === "QUOTA_EXCEEDED")) || (data179 === "UNSUPPORTED_MEDIA_TYPE")) || (data179 === "OBJECTS_UNAVAILABLE")) || (data179 === "QUEUE_FULL")) || (data179 === "TURN_NOT_QUEUED")) || (data179 === "AGENT_NOT_FOUND")) || (data179 === "AGENT_UNAVAILABLE")) || (data179 === "AGENT_FAILED")) || (data179 === "UPSTREAM_TIMEOUT")) || (data179 === "GATEWAY_RESTARTED")) || (data179 === "INSUFFICIENT_CREDITS")) || (data179 === "BUDGET_EXCEEDED")) || (data179 === "ROOM_NOT_FOUND")) || (data179 === "ROOM_EXISTS")) || (data179 === "ROOM_FULL")) || (data179 === "JOIN_DENIED")) || (data179 === "EVENT_NOT_ALLOWED")) || (data179 === "VALIDATION_FAILED")) || (data179 === "MEMBER_NOT_FOUND")) || (data179 === "LAST_OWNER")) || (data179 === "TENANT_SUSPENDED")) || (data179 === "TENANT_ARCHIVED")) || (data179 === "NOT_FOUND")) || (data179 === "CONFLICT")) || (data179 === "VERSION_CONFLICT")) || (data179 === "PRECONDITION_FAILED")) || (data179 === "INTEGRATION_NOT_CONNECTED")) || (data179 === "INTEGRATION_REFUSED")) || (data179 === "INTEGRATION_UNAVAILABLE")) || (data179 === "CONFIG_UNAVAILABLE")) || (data179 === "COMPACTED")) || (data179 === "SLOW_CONSUMER")) || (data179 === "SHUTTING_DOWN")) || (data179 === "OWNER_UNAVAILABLE")) || (data179 === "OUTCOME_UNKNOWN")) || (data179 === "INTERNAL"))){
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid84 = _errs364 === errors;
+var valid88 = _errs376 === errors;
 }
 else {
-var valid84 = true;
+var valid88 = true;
 }
 }
 }
@@ -10519,84 +10624,84 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.failed",schemaP
 return false;
 }
 }
-var valid0 = _errs359 === errors;
+var valid0 = _errs371 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs367 = errors;
+const _errs379 = errors;
 if(!(validate112(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs367 === errors;
+var valid0 = _errs379 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.created"] !== undefined){
-const _errs368 = errors;
+const _errs380 = errors;
 if(!(validate117(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
 vErrors = vErrors === null ? validate117.errors : vErrors.concat(validate117.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs368 === errors;
+var valid0 = _errs380 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.completed"] !== undefined){
-const _errs369 = errors;
+const _errs381 = errors;
 if(!(validate119(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
 vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs369 === errors;
+var valid0 = _errs381 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.failed"] !== undefined){
-let data178 = data["export.failed"];
-const _errs370 = errors;
-if(errors === _errs370){
-if(!(data178 && typeof data178 == "object" && !Array.isArray(data178))){
+let data183 = data["export.failed"];
+const _errs382 = errors;
+if(errors === _errs382){
+if(!(data183 && typeof data183 == "object" && !Array.isArray(data183))){
 validate71.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs370 === errors;
+var valid0 = _errs382 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.created"] !== undefined){
-let data179 = data["import.created"];
-const _errs372 = errors;
-if(errors === _errs372){
-if(data179 && typeof data179 == "object" && !Array.isArray(data179)){
-let missing37;
-if(((data179.fileId === undefined) && (missing37 = "fileId")) || ((data179.dryRun === undefined) && (missing37 = "dryRun"))){
-validate71.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
+let data184 = data["import.created"];
+const _errs384 = errors;
+if(errors === _errs384){
+if(data184 && typeof data184 == "object" && !Array.isArray(data184)){
+let missing39;
+if(((data184.fileId === undefined) && (missing39 = "fileId")) || ((data184.dryRun === undefined) && (missing39 = "dryRun"))){
+validate71.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
-if(data179.fileId !== undefined){
-let data180 = data179.fileId;
-const _errs374 = errors;
-const _errs375 = errors;
-if(typeof data180 === "string"){
-func3(data180, data179, "fileId");
+if(data184.fileId !== undefined){
+let data185 = data184.fileId;
+const _errs386 = errors;
+const _errs387 = errors;
+if(typeof data185 === "string"){
+func3(data185, data184, "fileId");
 }
-if(errors === _errs375){
-if(typeof data180 === "string"){
-if(!pattern0.test(data180)){
+if(errors === _errs387){
+if(typeof data185 === "string"){
+if(!pattern0.test(data185)){
 validate71.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10606,22 +10711,22 @@ validate71.errors = [{instancePath:instancePath+"/import.created/fileId",schemaP
 return false;
 }
 }
-var valid87 = _errs374 === errors;
+var valid91 = _errs386 === errors;
 }
 else {
-var valid87 = true;
+var valid91 = true;
 }
-if(valid87){
-if(data179.dryRun !== undefined){
-const _errs377 = errors;
-if(typeof data179.dryRun !== "boolean"){
+if(valid91){
+if(data184.dryRun !== undefined){
+const _errs389 = errors;
+if(typeof data184.dryRun !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid87 = _errs377 === errors;
+var valid91 = _errs389 === errors;
 }
 else {
-var valid87 = true;
+var valid91 = true;
 }
 }
 }
@@ -10631,37 +10736,39 @@ validate71.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/
 return false;
 }
 }
-var valid0 = _errs372 === errors;
+var valid0 = _errs384 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs379 = errors;
+const _errs391 = errors;
 if(!(validate119(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs379 === errors;
+var valid0 = _errs391 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data183 = data["import.failed"];
-const _errs380 = errors;
-if(errors === _errs380){
-if(!(data183 && typeof data183 == "object" && !Array.isArray(data183))){
+let data188 = data["import.failed"];
+const _errs392 = errors;
+if(errors === _errs392){
+if(!(data188 && typeof data188 == "object" && !Array.isArray(data188))){
 validate71.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs380 === errors;
+var valid0 = _errs392 === errors;
 }
 else {
 var valid0 = true;
+}
+}
 }
 }
 }
@@ -10793,8 +10900,8 @@ return errors === 0;
 }
 
 export const PushMessage = validate122;
-const schema200 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
-const schema201 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
+const schema202 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
+const schema203 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
 
 function validate122(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PushMessage" */;
@@ -11033,15 +11140,15 @@ return errors === 0;
 }
 
 export const RoomsFile = validate123;
-const schema202 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
-const schema203 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
-const schema204 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
-const schema205 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
-const schema206 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
-const schema207 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
-const schema222 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
-const schema223 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
-const schema208 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
+const schema204 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
+const schema205 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
+const schema206 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
+const schema207 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
+const schema208 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
+const schema209 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
+const schema224 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
+const schema225 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
+const schema210 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
 
 function validate125(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11093,9 +11200,9 @@ validate125.errors = vErrors;
 return errors === 0;
 }
 
-const schema210 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema211 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
-const pattern84 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
+const schema212 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema213 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const pattern86 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
 
 function validate127(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11125,7 +11232,7 @@ validate127.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://pro
 return false;
 }
 else {
-if(!pattern84.test(data0)){
+if(!pattern86.test(data0)){
 validate127.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
@@ -11153,9 +11260,9 @@ validate127.errors = vErrors;
 return errors === 0;
 }
 
-const schema212 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
-const schema213 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
-const schema216 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
+const schema214 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
+const schema215 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
+const schema218 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
 
 function validate130(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11184,7 +11291,7 @@ validate130.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://prot
 return false;
 }
 else {
-if(!pattern84.test(data0)){
+if(!pattern86.test(data0)){
 validate130.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
@@ -11357,10 +11464,10 @@ validate129.errors = vErrors;
 return errors === 0;
 }
 
-const schema217 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
-const schema218 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
-const schema221 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
-const pattern88 = new RegExp("^[A-Za-z0-9._:/-]*$");
+const schema219 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema220 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
+const schema223 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const pattern90 = new RegExp("^[A-Za-z0-9._:/-]*$");
 
 function validate134(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11440,7 +11547,7 @@ validate134.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spe
 return false;
 }
 else {
-if(!pattern84.test(data2)){
+if(!pattern86.test(data2)){
 validate134.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
@@ -11487,7 +11594,7 @@ validate134.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec
 return false;
 }
 else {
-if(!pattern88.test(data3)){
+if(!pattern90.test(data3)){
 validate134.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9._:/-]*$\""}];
 return false;
 }
@@ -11574,7 +11681,7 @@ validate133.errors = vErrors;
 return errors === 0;
 }
 
-const pattern89 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$");
+const pattern91 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$");
 
 function validate124(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11673,7 +11780,7 @@ validate124.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec:
 return false;
 }
 if(!((data3 === "public") || (data3 === "private"))){
-validate124.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema207.enum},message:"must be equal to one of the allowed values"}];
+validate124.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema209.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs10 === errors;
@@ -11837,7 +11944,7 @@ const _errs26 = errors;
 const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data10 === "string"){
-if(!pattern89.test(data10)){
+if(!pattern91.test(data10)){
 validate124.errors = [{instancePath:instancePath+"/tenants/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$\""}];
 return false;
 }
@@ -11913,10 +12020,10 @@ return errors === 0;
 }
 
 export const ToAgentHost = validate138;
-const schema224 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"}],"$id":"spec://export/ToAgentHost"};
-const schema246 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
-const schema247 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its heartbeats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
-const schema225 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
+const schema226 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"}],"$id":"spec://export/ToAgentHost"};
+const schema248 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
+const schema249 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its heartbeats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
+const schema227 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
 
 function validate140(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12103,7 +12210,7 @@ validate139.errors = vErrors;
 return errors === 0;
 }
 
-const schema228 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
+const schema230 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
 
 function validate146(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12396,7 +12503,7 @@ validate148.errors = vErrors;
 return errors === 0;
 }
 
-const schema234 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
+const schema236 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
 
 function validate150(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12504,7 +12611,7 @@ validate150.errors = vErrors;
 return errors === 0;
 }
 
-const schema236 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
+const schema238 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
 
 function validate151(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12584,8 +12691,8 @@ validate151.errors = vErrors;
 return errors === 0;
 }
 
-const schema238 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
-const schema241 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
+const schema240 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
+const schema243 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
 
 function validate152(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12813,7 +12920,7 @@ validate152.errors = vErrors;
 return errors === 0;
 }
 
-const schema242 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
+const schema244 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
 
 function validate153(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12893,7 +13000,7 @@ validate153.errors = vErrors;
 return errors === 0;
 }
 
-const schema244 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
+const schema246 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
 
 function validate154(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12976,7 +13083,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!(((((((((((data0 === "start") || (data0 === "command")) || (data0 === "call")) || (data0 === "result")) || (data0 === "taken")) || (data0 === "committed")) || (data0 === "client")) || (data0 === "resume")) || (data0 === "discard")) || (data0 === "end")) || (data0 === "permit"))){
-validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema224.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema226.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -13154,7 +13261,7 @@ return errors === 0;
 }
 
 export const WebhookNotification = validate164;
-const schema248 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
+const schema250 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
 
 function validate164(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhookNotification" */;
@@ -13304,7 +13411,7 @@ const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data6 === "string"){
-if(!pattern63.test(data6)){
+if(!pattern65.test(data6)){
 validate164.errors = [{instancePath:instancePath+"/createdAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }

@@ -12,6 +12,8 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "session.deleted",
   "session.rewound",
   "session.file_restored",
+  "session.committed",
+  "session.delivered",
   "session.settings_changed",
   "session.queue_changed",
   "turn.started",

@@ -109,6 +109,8 @@ export const LIMITS = {
   checkpointBytes: 2147483648,
   /** Time for taking a checkpoint. In ms. */
   checkpointTimeout: 120000,
+  /** Time for a commit of a user, including the hooks of the repository. In ms. */
+  commitTimeout: 300000,
   /** Time within which an agent must start. The agent catalogue can override it with `startMs`. In ms. */
   agentStartTimeout: 120000,
   /** Time within which the sign-in of an agent must be completed. In ms. */

@@ -2787,13 +2787,16 @@ export interface SessionChangesOperations<Call> {
 export interface SessionCommitsOperations<Call> {
   /**
    * Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with `CONFLICT` if
-   * the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it.
+   * the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it. The details then have
+   * the last lines of the hook's output.
    */
   readonly create: (input: SessionCommitsCreateInput, call: Call) => Promise<SessionCommitsCreateResult>;
 
   /**
    * Brings a commit into the folder of the session's repository. No hook of the folder runs. Fails with `CONFLICT`, and changes nothing, if
-   * work in the folder would be lost; the details name the files. Fails with `INVALID_STATE` if the repository is no folder.
+   * work in the folder would be lost; each detail names a file, at most 100. Its path is `/how` if the cause is in the folder, and `/commit`
+   * if the agent can remove it. A detail for `/replaces` names the commit by which the caller can confirm that a branch is replaced. Fails
+   * with `INVALID_STATE` if the repository is no folder.
    */
   readonly deliver: (input: SessionCommitsDeliverInput, call: Call) => Promise<SessionCommitsDeliverResult>;
 }

@@ -1200,6 +1200,7 @@ export interface ChangeTotals {
 
 /** A file that differs between two trees. */
 export interface ChangedFile {
+  /** If the path is not UTF-8, its bytes above 127 are written as `\xNN`. */
   path: WorkspacePath;
   /** Earlier path of a renamed file. */
   oldPath?: WorkspacePath;
@@ -2325,7 +2326,7 @@ export interface FileContents {
   iteration?: Iteration;
 }
 
-/** The difference of one file. */
+/** The difference of one file. Lines that are not UTF-8 are read as Latin-1. */
 export interface FileDiff {
   /** Empty if the file is binary or too large. */
   hunks: DiffHunk[];
@@ -3494,6 +3495,16 @@ export interface JournalData {
     /** The new version of the file. */
     iteration: Iteration;
   };
+  /** A user committed files of the workspace. */
+  "session.committed": {
+    commit: GitObjectId;
+  };
+  /** A user brought a commit into the repository's folder, or pushed it. */
+  "session.delivered": {
+    commit: GitObjectId;
+    /** Way of the delivery, as in the event `commit.delivered`. */
+    how: "branch" | "merge" | "apply" | "push";
+  };
   /** A user changed the mode or the options of the agent. */
   "session.settings_changed": {
   };
@@ -4292,7 +4303,7 @@ export interface NewCommit {
   message: string;
   /** Tree of the working files that was reviewed: `to` of the changes. */
   tree: GitObjectId;
-  /** Changed files to commit. By default all. */
+  /** Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths. */
   paths?: WorkspacePath[];
 }
 

@@ -13,7 +13,6 @@ import { CopyRemover } from "./agent/copy-remover.ts";
 import { OfferedSettings } from "./agent/offered-settings.ts";
 import { runSignIn } from "./agent/run-sign-in.ts";
 import { SessionHomes } from "./agent/session-homes.ts";
-import { ChangesOperations } from "./changes/changes-operations.ts";
 import { initialScope, type PersonalLookup } from "./credential-scope.ts";
 import { EventStreams } from "./event-streams.ts";
 import { HistoryService } from "./history/history-service.ts";
@@ -151,7 +150,6 @@ export function sessionsModule(
       sessionSettings: new SessionSettingsOperations(),
       sessionMcpServers: new SessionMcpServersOperations(mcpServers),
       agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogue),
-      sessionChanges: new ChangesOperations(),
       sessionRewinds: new RewindsOperations(rewinds),
       sessionFiles: new SessionFilesOperations(files),
       agentSignIns: new AgentSignInsOperations(signIns, { isPersonal: false }),

@@ -164,6 +164,9 @@ enum Limit {
   /** Time for taking a checkpoint. */
   @unit("ms") checkpointTimeout: 120000,
 
+  /** Time for a commit of a user, including the hooks of the repository. */
+  @unit("ms") commitTimeout: 300000,
+
   /** Time within which an agent must start. The agent catalogue can override it with `startMs`. */
   @unit("ms") agentStartTimeout: 120000,
 

@@ -7,6 +7,7 @@ namespace Diminuendo;
 
 /** A file that differs between two trees. */
 model ChangedFile {
+  /** If the path is not UTF-8, its bytes above 127 are written as `\xNN`. */
   path: WorkspacePath;
 
   /** Earlier path of a renamed file. */
@@ -98,7 +99,7 @@ model DiffHunk {
   lines: string[];
 }
 
-/** The difference of one file. */
+/** The difference of one file. Lines that are not UTF-8 are read as Latin-1. */
 model FileDiff {
   /** Empty if the file is binary or too large. */
   hunks: DiffHunk[];
@@ -126,7 +127,7 @@ model NewCommit {
   /** Tree of the working files that was reviewed: `to` of the changes. */
   tree: GitObjectId;
 
-  /** Changed files to commit. By default all. */
+  /** Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths. */
   @minItems(1)
   @maxItems(10000)
   paths?: WorkspacePath[];
@@ -205,7 +206,7 @@ interface SessionChanges {
   @route("/diff")
   @permission(Permission.sessionRead)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.FILE_NOT_FOUND, ErrorCode.INVALID_STATE)
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.FILE_NOT_FOUND, ErrorCode.PATH_OUTSIDE_WORKSPACE, ErrorCode.INVALID_STATE)
   diff(
     @path sessionId: SessionId,
     ...TreeRange,
@@ -231,7 +232,8 @@ interface SessionChanges {
 interface SessionCommits {
   /**
    * Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with `CONFLICT` if
-   * the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it.
+   * the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it. The details then have
+   * the last lines of the hook's output.
    */
   @post
   @route("/commits")
@@ -239,7 +241,7 @@ interface SessionCommits {
   @sessionScoped
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED,
-    ErrorCode.TURN_IN_PROGRESS, ErrorCode.INVALID_STATE, ErrorCode.CONFLICT
+    ErrorCode.TURN_IN_PROGRESS, ErrorCode.PATH_OUTSIDE_WORKSPACE, ErrorCode.INVALID_STATE, ErrorCode.CONFLICT
   )
   create(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewCommit): {
     @body body: CommitReceipt;
@@ -247,7 +249,9 @@ interface SessionCommits {
 
   /**
    * Brings a commit into the folder of the session's repository. No hook of the folder runs. Fails with `CONFLICT`, and changes nothing, if
-   * work in the folder would be lost; the details name the files. Fails with `INVALID_STATE` if the repository is no folder.
+   * work in the folder would be lost; each detail names a file, at most 100. Its path is `/how` if the cause is in the folder, and `/commit`
+   * if the agent can remove it. A detail for `/replaces` names the commit by which the caller can confirm that a branch is replaced. Fails
+   * with `INVALID_STATE` if the repository is no folder.
    */
   @post
   @route("/deliveries")
@@ -260,4 +264,10 @@ interface SessionCommits {
   deliver(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewDelivery): {
     @body body: DeliveryReceipt;
   } | Problem;
+}
+
+@requirements("rest-v2")
+enum SessionChangeRules {
+  /** Reading, committing or delivering the changes of a session whose workspace is no git repository fails with `INVALID_STATE`. */
+  `REST-CHANGES-1`,
 }

@@ -21,6 +21,8 @@ const RECORDED = new Set<string>([
   "approval_resolved",
   "session_rewound",
   "file_restored",
+  "commit.created",
+  "commit.delivered",
   "settings.updated",
   "queue.updated",
   "steered",
@@ -121,6 +123,14 @@ function entryOf(event: DurableEvent): EventEntry | null {
     case "file_restored": {
       const { iteration, size, hash, userId } = event;
       return { type: "session.file_restored", data: { iteration }, before: null, after: { iteration, size, hash }, userId };
+    }
+    case "commit.created": {
+      const data = { commit: event.commit };
+      return { type: "session.committed", data, before: null, after: data, userId: event.userId };
+    }
+    case "commit.delivered": {
+      const data = { commit: event.commit, how: event.how };
+      return { type: "session.delivered", data, before: null, after: data, userId: event.userId };
     }
     case "settings.updated":
       // Agents report their settings whenever they start.

@@ -1,10 +1,12 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { found } from "../../core/request/resource.ts";
 import { isResponsible } from "../../core/util/responsible.ts";
+import { createChanges } from "../../sessions/changes/create-changes.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import { CheckoutsOperations } from "../integrations/github/checkouts-operations.ts";
 import { GithubRepositories } from "../integrations/github/github-repositories.ts";
 import type { Integrations } from "../integrations/integrations-module.ts";
+import { baseOrigins } from "./deliveries/base-origins.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
@@ -24,6 +26,7 @@ export function repositoriesModule(
   const { storage, gateways, config, log, now } = context;
   const { directory, owners, provisions, git } = parts;
   const { store, folders, origins, branches, remotes, mirrors, removal } = createOriginParts(context, parts, integrations, credential);
+  const changes = createChanges(context, parts.git, baseOrigins(origins, mirrors));
   const registration = new Registration(folders, config.integrationNetworks);
   const hasCredential = async (tenantId: string, name: string) => (await credential(tenantId, name)) !== null;
 
@@ -58,7 +61,8 @@ export function repositoriesModule(
       repositories: new RepositoriesOperations({ store, registration, origins, mirrors, removal, hasCredential, now }),
       folders: new FoldersOperations(folders),
       checkouts: new CheckoutsOperations(repositories, integrations.journal),
-      sessionCommits: new CommitsOperations(),
+      sessionChanges: changes.operations,
+      sessionCommits: new CommitsOperations(context, parts, origins),
       sessionPullRequests: new PullRequestsOperations(),
     },
     auditNames: [{ prefix: "repositories/", table: "repositories", id: "id", name: "name" }],
@@ -67,7 +71,7 @@ export function repositoriesModule(
     },
     async stop() {
       await repositories.close();
-      await mirrors.close();
+      await Promise.all([changes.stop(), mirrors.close()]);
     },
     startTenant: (tenantId) => repositories.resume(tenantId),
     async closeTenant(tenantId) {

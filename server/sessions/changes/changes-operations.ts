@@ -1,16 +1,170 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { SessionCall } from "../../sessions/session-call.ts";
+import type { ChangedFile, Changes } from "../../../generated/gateway/types.ts";
+import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { paginate } from "../../core/request/paging.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
+import { BoundedMap } from "../../core/util/bounded-map.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import { normalizePath } from "../../files/workspace/workspace-path.ts";
+import { OBJECT_ID } from "../git/checkpoint.ts";
+import type { CheckpointStore, Checkpoints } from "../git/checkpoints.ts";
+import type { Git } from "../git/git.ts";
+import type { SessionCall } from "../session-call.ts";
+import type { BaseOrigins } from "./branch-bases.ts";
+import type { ChangeTracker } from "./change-tracker.ts";
+import type { CheckpointHistory } from "./checkpoint-history.ts";
+import { type Comparison, type Comparisons, noRepository, reportingGitErrors } from "./comparisons.ts";
+import { fileDiff } from "./file-diff.ts";
+import { isHook } from "./hook-paths.ts";
+import { commitsBetween, resolveRevisions, treeOf } from "./store-queries.ts";
+import { changedFiles, changedPaths, patchOf, totalsOf } from "./tree-diff.ts";
 
+export interface ChangesOperationsOptions {
+  readonly checkpoints: Checkpoints;
+  readonly comparisons: Comparisons;
+  readonly history: CheckpointHistory;
+  readonly tracker: ChangeTracker;
+  readonly origins: Pick<BaseOrigins, "hooksPath">;
+}
+
+/** Scope, checkpoint, tree `from`, commit `since` or nothing, and the number of files on earlier pages. */
+type Position = [scope: string, checkpoint: string, from: string, since: string, offset: number];
+
+/** Number of paged comparisons whose files are kept, and of their files in total. */
+const CACHED_LISTS = 32;
+const CACHED_FILES = 200_000;
+
+/** REST operations of `/api/v1/sessions/{sessionId}/changes`. They read only the session's store. */
 export class ChangesOperations implements rest.SessionChangesOperations<SessionCall> {
-  async list(): Promise<never> {
-    throw new Error("SEAM");
+  readonly #options: ChangesOperationsOptions;
+  readonly #lists = new BoundedMap<string, ChangedFile[]>(CACHED_LISTS, { maxBytes: CACHED_FILES, bytesOf: ({ length }) => length });
+
+  constructor(options: ChangesOperationsOptions) {
+    this.#options = options;
   }
 
-  async diff(): Promise<never> {
-    throw new Error("SEAM");
+  async list({ scope, turnId, limit, cursor }: rest.SessionChangesListInput, call: SessionCall) {
+    if ((scope === "turn") !== (turnId !== undefined)) {
+      throw invalidField("/turnId", scope === "turn" ? "is required for the scope turn" : "is only allowed with the scope turn");
+    }
+    const position = cursor === undefined ? null : decodePosition(cursor, scope);
+    const { session, membership } = call;
+    const { tenantId } = membership;
+    return reportingGitErrors(async () => {
+      const [comparison, hooksPath] = await Promise.all([
+        position === null ? this.#compare(scope, turnId, call) : this.#resume(position, call),
+        this.#options.origins.hooksPath(tenantId, session.record),
+      ]);
+      const { store, from, checkpoint, since } = comparison;
+      const { id, tree, head, branch, skipped } = checkpoint;
+      const [files, commits, uncommitted] = await Promise.all([
+        this.#filesOf(store, from, tree, limit),
+        commitsBetween(store.git, since, head),
+        treeOf(store.git, head).then((committed) => changedPaths(store.git, committed, tree)),
+      ]);
+      const totals = totalsOf(files);
+      if (scope === "branch" && position === null) await this.#options.tracker.report(tenantId, session, checkpoint, totals);
+      const offset = position?.[4] ?? 0;
+      const { items, nextCursor } = paginate(files.slice(offset), limit, () =>
+        encodeCursor([scope, id, from, since ?? "", offset + limit] satisfies Position),
+      );
+      const dirty = new Set(scope === "turn" ? [] : uncommitted.map(({ path }) => path));
+      const warning = comparison.warnings.filter((text) => text !== undefined).join(" ");
+      const body: Changes = {
+        items: items.map((file) => withFlags(file, dirty, hooksPath)),
+        nextCursor,
+        from,
+        to: tree,
+        totals,
+        checkpoint: id,
+        head,
+        hasUncommitted: uncommitted.length > 0,
+        commits,
+        ...omitUndefined({
+          branch: branch ?? undefined,
+          skipped: skipped.length === 0 ? undefined : [...skipped],
+          warning: warning === "" ? undefined : safeMessage(warning),
+        }),
+      };
+      return { status: 200, body } as const;
+    });
   }
 
-  async patch(): Promise<never> {
-    throw new Error("SEAM");
+  async diff(input: rest.SessionChangesDiffInput, call: SessionCall) {
+    const [path, oldPath] = [input.path, input.oldPath ?? input.path].map(normalizePath);
+    return reportingGitErrors(async () => {
+      const { git, from, to } = await this.#range(input, call);
+      const changes = await changedPaths(git, from, to);
+      const [newer, older] = [path, oldPath].map((wanted) => changes.find((change) => change.path === wanted));
+      if (newer === undefined || older === undefined) {
+        throw new GatewayError("FILE_NOT_FOUND", "No file with this path differs between the two trees.");
+      }
+      return { status: 200, body: await fileDiff(git, older.before, newer.after) } as const;
+    });
   }
+
+  async patch(input: rest.SessionChangesPatchInput, call: SessionCall) {
+    const { git, from, to } = await reportingGitErrors(() => this.#range(input, call));
+    return { status: 200, contentType: "application/octet-stream", body: patchOf(git, from, to, call.http.closed) } as const;
+  }
+
+  #compare(scope: rest.SessionChangesListInput["scope"], turnId: string | undefined, { membership, session }: SessionCall) {
+    const { comparisons } = this.#options;
+    if (turnId !== undefined) return comparisons.ofTurn(membership.tenantId, session, turnId);
+    if (scope === "uncommitted") return comparisons.ofUncommitted(membership.tenantId, session);
+    return comparisons.ofBranch(membership.tenantId, session);
+  }
+
+  /** Returns the comparison of an earlier page. */
+  async #resume([, id, from, since]: Position, call: SessionCall): Promise<Comparison> {
+    const store = await this.#storeOf(call);
+    const checkpoint = await store.read(id);
+    const found = await resolveRevisions(store.git, [`${from}^{tree}`, ...(since === "" ? [] : [`${since}^{commit}`])]);
+    if (checkpoint === null || found.includes(null)) throw invalidCursor();
+    return { store, from, checkpoint, since: since === "" ? null : since, warnings: [] };
+  }
+
+  async #filesOf({ git, path }: CheckpointStore, from: string, to: string, limit: number): Promise<ChangedFile[]> {
+    const key = `${from} ${to} ${path}`;
+    const files = this.#lists.use(key) ?? (await changedFiles(git, from, to));
+    if (files.length > limit) this.#lists.set(key, files);
+    return files;
+  }
+
+  /** @throws GatewayError NOT_FOUND unless the store has both trees */
+  async #range(range: { readonly from: string; readonly to: string }, call: SessionCall): Promise<{ git: Git; from: string; to: string }> {
+    const { git } = await this.#storeOf(call);
+    const [from, to] = await resolveRevisions(git, [`${range.from}^{tree}`, `${range.to}^{tree}`]);
+    if (!from || !to) throw new GatewayError("NOT_FOUND", `The session has no tree ${from ? range.to : range.from}.`);
+    return { git, from, to };
+  }
+
+  /** Creates no store for a session that has no checkpoint. */
+  async #storeOf({ membership, session }: SessionCall): Promise<CheckpointStore> {
+    const { checkpoints, history } = this.#options;
+    if (session.record.changes === null && (await history.first(session)) === null) throw noRepository();
+    return checkpoints.storeOf(membership.tenantId, session.record);
+  }
+}
+
+function withFlags(file: ChangedFile, uncommitted: ReadonlySet<string>, hooksPath: string | null): ChangedFile {
+  const paths = file.oldPath === undefined ? [file.path] : [file.path, file.oldPath];
+  return {
+    ...file,
+    ...(paths.some((path) => uncommitted.has(path)) ? { uncommitted: true } : {}),
+    ...(paths.some((path) => isHook(path, hooksPath)) ? { hook: true } : {}),
+  };
+}
+
+function decodePosition(cursor: string, scope: string): Position {
+  const position = decodeCursor<Position>(cursor, ["string", "string", "string", "string", "number"]);
+  const [ofScope, checkpoint, from, since] = position;
+  if (ofScope !== scope || ![checkpoint, from, since || from].every((id) => OBJECT_ID.test(id))) throw invalidCursor();
+  return position;
+}
+
+function invalidCursor(): GatewayError {
+  const summary = "The cursor is invalid for this list. Use nextCursor of the previous page.";
+  return invalidField("/cursor", "must be a cursor returned by this list", summary);
 }

@@ -43,6 +43,19 @@ model SessionEntries {
     iteration: Iteration;
   };
 
+  /** A user committed files of the workspace. */
+  `session.committed`: {
+    commit: GitObjectId;
+  };
+
+  /** A user brought a commit into the repository's folder, or pushed it. */
+  `session.delivered`: {
+    commit: GitObjectId;
+
+    /** Way of the delivery, as in the event `commit.delivered`. */
+    how: "branch" | "merge" | "apply" | "push";
+  };
+
   /** A user changed the mode or the options of the agent. */
   `session.settings_changed`: {};
 

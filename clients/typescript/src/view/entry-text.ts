@@ -30,6 +30,8 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "session.unarchived": "unarchived the session",
   "session.rewound": "rewound the session",
   "session.file_restored": "restored a file in the session",
+  "session.committed": "committed files in the session",
+  "session.delivered": "delivered the work of the session",
   "session.settings_changed": "set the agent's options in the session",
   "session.queue_changed": "changed the queued turns of the session",
   "mcp_server.changed": "set an MCP server for",

@@ -1,12 +1,71 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
+import type { CommitReceipt } from "../../../../generated/gateway/types.ts";
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { expectCloned, reportingGitErrors } from "../../../sessions/changes/comparisons.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
+import type { SessionParts } from "../../../sessions/session-parts.ts";
+import type { Origins } from "../origins/origins.ts";
+import { Committer } from "./committer.ts";
+import { Deliveries } from "./deliveries.ts";
+import { type Author, folderAuthor } from "./user-git.ts";
 
+/** REST operations that commit the files of a session, and bring its work into a folder. */
 export class CommitsOperations implements rest.SessionCommitsOperations<SessionCall> {
-  async create(): Promise<never> {
-    throw new Error("SEAM");
+  readonly #committer: Committer;
+  readonly #deliveries: Deliveries;
+  readonly #origins: Pick<Origins, "ofSession">;
+  readonly #devMode: boolean;
+
+  constructor({ storage, config }: Pick<ModuleContext, "storage" | "config">, parts: SessionParts, origins: Pick<Origins, "ofSession">) {
+    this.#committer = new Committer(parts);
+    this.#deliveries = new Deliveries(storage, parts.git.checkpoints);
+    this.#origins = origins;
+    this.#devMode = config.devMode;
   }
 
-  async deliver(): Promise<never> {
-    throw new Error("SEAM");
+  async create({ body }: rest.SessionCommitsCreateInput, call: SessionCall) {
+    if (body.message.trim() === "" || body.message.includes("\0"))
+      throw invalidField("/message", "must contain text, and no NUL character");
+    const { session } = call;
+    await session.scope.admit(call);
+    let receipt!: CommitReceipt;
+    await session.betweenTurns(false, async () => {
+      // A session can commit although its folder is gone.
+      const folder = session.record.inPlaceFolder ?? (await this.#folderOf(call).catch(() => null));
+      receipt = await reportingGitErrors(async () => this.#committer.commit(body, await this.#authorOf(call, folder), call));
+    });
+    await session.log.whenPersisted();
+    return { status: 200, body: receipt } as const;
+  }
+
+  async deliver({ body }: rest.SessionCommitsDeliverInput, call: SessionCall) {
+    if (body.replaces !== undefined && (body.how ?? "branch") !== "branch") throw invalidField("/replaces", "is only allowed for a branch");
+    const { session } = call;
+    const { source, inPlaceFolder } = session.record;
+    if (inPlaceFolder !== null) throw new GatewayError("INVALID_STATE", "The session works in your folder, so its work is already there.");
+    const folder = await this.#folderOf(call);
+    if (source === null || folder === null) {
+      throw new GatewayError("INVALID_STATE", "The session did not begin with a folder. Push its work, or download the patch.");
+    }
+    expectCloned(session);
+    session.log.assertNotStalled();
+    const receipt = await reportingGitErrors(async () =>
+      this.#deliveries.deliver(body, { folder, branch: source.branch, author: await this.#authorOf(call, folder) }, call),
+    );
+    await session.log.whenPersisted();
+    return { status: 200, body: receipt } as const;
+  }
+
+  /** Returns null unless the session began with a folder. @throws GatewayError if the tenant may no longer use it */
+  async #folderOf({ membership, session: { record } }: SessionCall): Promise<string | null> {
+    if (record.source?.kind !== "folder") return null;
+    return (await this.#origins.ofSession(membership.tenantId, record))?.location ?? null;
+  }
+
+  /** In development mode, the caller is the person whose folder it is. */
+  async #authorOf({ membership }: SessionCall, folder: string | null): Promise<Author> {
+    const address = membership.email || membership.userId;
+    return (this.#devMode && folder !== null ? await folderAuthor(folder).catch(() => null) : null) ?? { name: address, email: address };
   }
 }

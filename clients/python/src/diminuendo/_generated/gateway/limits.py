@@ -161,6 +161,9 @@ CHECKPOINT_BYTES: Final = 2147483648
 CHECKPOINT_TIMEOUT: Final = 120000
 """Time for taking a checkpoint. In ms."""
 
+COMMIT_TIMEOUT: Final = 300000
+"""Time for a commit of a user, including the hooks of the repository. In ms."""
+
 AGENT_START_TIMEOUT: Final = 120000
 """Time within which an agent must start. The agent catalogue can override it with `startMs`. In ms."""
 

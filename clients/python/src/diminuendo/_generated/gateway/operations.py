@@ -2381,7 +2381,8 @@ class SessionCommitsOperations:
         paths: Optional[Sequence[WorkspacePath]] = None,
     ) -> CommitReceipt:
         """Commits files of the workspace in the caller's name. The hooks of the repository run in the session's sandbox. Fails with `CONFLICT` if
-        the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it.
+        the files differ from `tree`, and with `INVALID_STATE` if there is nothing to commit or a hook rejects it. The details then have
+        the last lines of the hook's output.
 
         `POST /api/v1/sessions/{sessionId}/commits`. Requires `session:write`.
 
@@ -2392,7 +2393,7 @@ class SessionCommitsOperations:
           different request, or if the first request is still being processed.
         - message: Message of the commit.
         - tree: Tree of the working files that was reviewed: `to` of the changes.
-        - paths: Changed files to commit. By default all.
+        - paths: Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths.
         """
         request = Request(
             "POST",
@@ -2431,7 +2432,9 @@ class SessionCommitsOperations:
         replaces: Optional[GitObjectId] = None,
     ) -> DeliveryReceipt:
         """Brings a commit into the folder of the session's repository. No hook of the folder runs. Fails with `CONFLICT`, and changes nothing, if
-        work in the folder would be lost; the details name the files. Fails with `INVALID_STATE` if the repository is no folder.
+        work in the folder would be lost; each detail names a file, at most 100. Its path is `/how` if the cause is in the folder, and `/commit`
+        if the agent can remove it. A detail for `/replaces` names the commit by which the caller can confirm that a branch is replaced. Fails
+        with `INVALID_STATE` if the repository is no folder.
 
         `POST /api/v1/sessions/{sessionId}/deliveries`. Requires `session:write`.
 

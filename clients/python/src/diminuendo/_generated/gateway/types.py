@@ -1878,6 +1878,7 @@ class ChangedFile(TypedDict):
     """A file that differs between two trees."""
 
     path: WorkspacePath
+    r"""If the path is not UTF-8, its bytes above 127 are written as `\xNN`."""
     oldPath: NotRequired[WorkspacePath]
     """Earlier path of a renamed file."""
     change: Literal["created", "modified", "deleted", "renamed"]
@@ -3750,7 +3751,7 @@ class FileContents(TypedDict):
 
 
 class FileDiff(TypedDict):
-    """The difference of one file."""
+    """The difference of one file. Lines that are not UTF-8 are read as Latin-1."""
 
     hunks: list[DiffHunk]
     """Empty if the file is binary or too large."""
@@ -5004,7 +5005,7 @@ class NewCommit(TypedDict):
     tree: GitObjectId
     """Tree of the working files that was reviewed: `to` of the changes."""
     paths: NotRequired[list[WorkspacePath]]
-    """Changed files to commit. By default all."""
+    """Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths."""
 
 
 class NewCredential(TypedDict):

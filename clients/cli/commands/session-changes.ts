@@ -1,0 +1,127 @@
+import type { ChangedFile, Changes, DeliveryReceipt } from "#sdk";
+import { UsageError } from "../arguments.ts";
+import { CommandError, command } from "../command.ts";
+import { columns, printBody } from "../output.ts";
+import { COMMON, SESSION } from "../shared-options.ts";
+import { harmless, oneLine } from "../style.ts";
+
+const PAGE_SIZE = 200;
+const SUBJECT_LENGTH = 80;
+const SHORT_HASH = 10;
+
+export const COMMANDS = [
+  command({
+    name: "sessions changes",
+    about: "list the changed files of a session's repository, or print them as a patch",
+    example: "diminuendo sessions changes $ID --patch",
+    details: "By default it shows what a pull request of all work would contain.",
+    arguments: [SESSION],
+    options: {
+      uncommitted: { type: "boolean", about: "only what is not committed" },
+      turn: { type: "string", value: "ID", about: "only what this turn has changed" },
+      patch: { type: "boolean", short: "p", about: "print the difference as a patch for git apply" },
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options, rest }) {
+      const { turn: turnId, uncommitted, patch } = options;
+      if (uncommitted && turnId !== undefined) throw new UsageError("Use either --uncommitted or --turn.");
+      if (patch && options.json) throw new UsageError("Use either --patch or --json.");
+      const scope = turnId !== undefined ? "turn" : uncommitted ? "uncommitted" : "branch";
+      const request = { sessionId, scope, limit: PAGE_SIZE, ...(turnId === undefined ? {} : { turnId }) } as const;
+      const { body: first } = await rest.sessionChanges.list(request);
+      if (patch) {
+        await printBody((await rest.sessionChanges.patch({ sessionId, from: first.from, to: first.to })).body);
+        return warningOf(first);
+      }
+      const items = [...first.items];
+      if (first.nextCursor !== null) {
+        for await (const file of rest.sessionChanges.list({ ...request, cursor: first.nextCursor })) items.push(file);
+      }
+      const changes = { ...first, items, nextCursor: null };
+      return { json: changes, ...(items.length === 0 ? { note: "No changes." } : { text: table(changes) }), ...warningOf(first) };
+    },
+  }),
+  command({
+    name: "sessions commit",
+    about: "commit the files of a session in your name, and print the commit",
+    example: 'diminuendo sessions commit $ID --message "Fix the login"',
+    details: "The hooks of the repository run in the session's sandbox.",
+    arguments: [SESSION],
+    options: {
+      message: { type: "string", short: "m", value: "TEXT", about: "message of the commit; required" },
+      path: { type: "string", multiple: true, value: "PATH", about: "commit only this file; can be repeated" },
+      tree: { type: "string", value: "HASH", about: "fail unless the files are still this tree, which sessions changes has printed" },
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options, rest }) {
+      const { message, path: paths } = options;
+      if (message === undefined) throw new UsageError("--message is missing.");
+      const tree = options.tree ?? (await rest.sessionChanges.list({ sessionId, scope: "uncommitted", limit: 1 })).body.to;
+      const body = { message, tree, ...(paths.length === 0 ? {} : { paths: [...paths] }) };
+      const { body: receipt } = await rest.sessionCommits.create({ sessionId, body });
+      const warning = `A hook has changed the commit. Review it with: diminuendo sessions changes ${sessionId} --patch`;
+      return { json: receipt, text: receipt.commit, ...(receipt.expectedTree === undefined ? {} : { warning }) };
+    },
+  }),
+  command({
+    name: "sessions deliver",
+    about: "bring the work of a session into the folder of its repository",
+    example: "diminuendo sessions deliver $ID --how merge",
+    details: "If work in the folder would be lost, it names the files and changes nothing.",
+    arguments: [SESSION],
+    options: {
+      how: {
+        type: "string",
+        value: "WAY",
+        about: "branch creates or updates the session's branch, merge merges into yours, apply changes only your files (default: branch)",
+        choices: ["branch", "merge", "apply"],
+      },
+      commit: { type: "string", value: "HASH", about: "commit to deliver (default: HEAD; for apply, also the uncommitted files)" },
+      replaces: { type: "string", value: "HASH", about: "replace the branch if it is at this commit, although commits are lost" },
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options, rest }) {
+      const { how = "branch", replaces } = options;
+      const deliver = async (commit: string) => {
+        const body = { commit, how, ...(replaces === undefined ? {} : { replaces }) };
+        const { body: receipt } = await rest.sessionCommits.deliver({ sessionId, body });
+        return { json: receipt, note: noteOf(receipt) };
+      };
+      if (options.commit !== undefined) return deliver(options.commit);
+      const { body: changes } = await rest.sessionChanges.list({ sessionId, limit: 1 });
+      if (how === "apply") return { ...(await deliver(changes.checkpoint)), ...warningOf(changes) };
+      const { head, commits, hasUncommitted } = changes;
+      const advice = `Commit them with: diminuendo sessions commit ${sessionId} --message TEXT`;
+      if (head === null || (commits.length === 0 && hasUncommitted)) throw new CommandError(`The changes are not committed. ${advice}`);
+      return { ...(await deliver(head)), ...(hasUncommitted ? { warning: `Uncommitted changes were not delivered. ${advice}` } : {}) };
+    },
+  }),
+];
+
+/** Quotes a path that has control characters. */
+function shown(path: string): string {
+  return harmless(/\p{Cc}/u.test(path) ? JSON.stringify(path) : path);
+}
+
+function table({ items, totals, commits, to }: Changes): string {
+  const rowOf = ({ change, path, oldPath, additions, deletions, binary, mode, oldMode, uncommitted, hook }: ChangedFile) => {
+    const kind = oldMode === undefined ? mode !== "file" && mode : `${oldMode} to ${mode}`;
+    const notes = [kind, uncommitted && "uncommitted", hook && "hook"].filter(Boolean);
+    const name = oldPath === undefined ? shown(path) : `${shown(oldPath)} -> ${shown(path)}`;
+    return [change, binary ? "binary" : `+${additions} -${deletions}`, notes.length === 0 ? name : `${name} (${notes.join(", ")})`];
+  };
+  const summary = `${totals.files} ${totals.files === 1 ? "file" : "files"}, +${totals.additions} -${totals.deletions}, tree ${to}`;
+  const log = commits.map(({ commit, subject }) => `${commit.slice(0, SHORT_HASH)} ${oneLine(subject, SUBJECT_LENGTH)}`);
+  return [columns(items.map(rowOf)), "", summary, ...log].join("\n");
+}
+
+function warningOf({ warning, skipped = [] }: Changes): { warning?: string } {
+  const lines = skipped.map(({ path, reason }) => `${shown(path)} is left out: it is ${reason === "size" ? "too large" : "a repository"}.`);
+  if (warning !== undefined) lines.push(harmless(warning));
+  return lines.length === 0 ? {} : { warning: lines.join("\n") };
+}
+
+function noteOf({ how, branch = "", commit = "" }: DeliveryReceipt): string {
+  if (how === "apply") return "Applied the work to the files of the folder.";
+  return `${how === "merge" ? "Merged. " : ""}The branch ${harmless(branch)} of the folder is at ${commit.slice(0, SHORT_HASH)}.`;
+}

@@ -1,0 +1,89 @@
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { CommitReceipt, NewCommit } from "../../../../generated/gateway/types.ts";
+import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
+import { normalizePath } from "../../../files/workspace/workspace-path.ts";
+import { expectCloned, noRepository } from "../../../sessions/changes/comparisons.ts";
+import { commitsBetween, subjectOf, treeOf } from "../../../sessions/changes/store-queries.ts";
+import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
+import type { Checkpoint, CheckpointStore } from "../../../sessions/git/checkpoints.ts";
+import type { SessionCall } from "../../../sessions/session-call.ts";
+import type { SessionParts } from "../../../sessions/session-parts.ts";
+import { overlayTree } from "./overlay-tree.ts";
+import type { Author } from "./user-git.ts";
+import { commitInWorkspace, type PlannedCommit } from "./workspace-commit.ts";
+
+type Parts = Pick<SessionParts, "git" | "catalogue" | "sandboxPolicy">;
+
+/** Commits the reviewed files of sessions. */
+export class Committer {
+  readonly #parts: Parts;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** Call it between turns. Appends `commit.created`. @throws GatewayError CONFLICT, INVALID_STATE; GitError */
+  async commit({ message, tree, paths }: NewCommit, author: Author, call: SessionCall): Promise<CommitReceipt> {
+    const { checkpoints, sandboxes } = this.#parts.git;
+    const { session } = call;
+    const { tenantId, userId } = call.membership;
+    expectCloned(session);
+    const before = await checkpoints.take(tenantId, session);
+    if (before === null) throw noRepository();
+    if (before.tree !== tree) throw new GatewayError("CONFLICT", "The files have changed since they were reviewed. Review them again.");
+    const store = await checkpoints.storeOf(tenantId, session.record);
+    const runsHooks = this.#runsHooks(session.record.agentType);
+    const plan = { ...(await planTrees(store, before, paths)), store: store.git, head: before.head, message, author, runsHooks };
+    const committing = sandboxes.use(tenantId, session.record, {}, (place) => commitInWorkspace(place, plan));
+    const [outcome] = await Promise.allSettled([committing]);
+    // Hooks may have changed files, also if they have rejected the commit.
+    if (runsHooks) await session.filesPlaced("");
+    // The receipt comes from the store, because hooks control what git in the workspace reports.
+    const commit = (await checkpoints.take(tenantId, session))?.head ?? null;
+    const isRefused = outcome.status === "rejected" && outcome.reason instanceof GatewayError && outcome.reason.code === "CONFLICT";
+    if (commit === null || commit === before.head || isRefused) {
+      throw outcome.status === "rejected" ? outcome.reason : new GatewayError("INVALID_STATE", "A hook has undone the commit.");
+    }
+    const [committed, [summary]] = await Promise.all([treeOf(store.git, commit), commitsBetween(store.git, before.head, commit)]);
+    const receipt = { commit, tree: committed, ...(committed === plan.tree ? {} : { expectedTree: plan.tree }) };
+    session.append([{ type: "commit.created", commit, subject: summary?.subject ?? subjectOf(message), userId }]);
+    session.log.keepAnswer(call.keptAnswer({ status: 200, body: receipt }));
+    return receipt;
+  }
+
+  /** Without isolation, a hook would let an agent that may only write files run commands with the gateway's rights. */
+  #runsHooks(agentType: string): boolean {
+    const { catalogue, sandboxPolicy } = this.#parts;
+    if (sandboxPolicy.isolationOf(agentType) !== undefined) return true;
+    const entry = catalogue.entries.get(agentType);
+    return entry === undefined || !("tools" in entry) || entry.tools?.includes("run") !== false;
+  }
+}
+
+/** Returns the trees of the commit and of the index after it. */
+async function planTrees(
+  { git, path: storePath }: CheckpointStore,
+  checkpoint: Checkpoint,
+  paths: readonly string[] | undefined,
+): Promise<Pick<PlannedCommit, "headTree" | "tree" | "index" | "isPartial">> {
+  const headTree = await treeOf(git, checkpoint.head);
+  const all = { headTree, tree: checkpoint.tree, index: checkpoint.tree, isPartial: false };
+  if (paths === undefined) return all;
+  const changes = new Map((await changedPaths(git, headTree, checkpoint.tree)).map((change) => [change.path, change]));
+  const chosen = paths.map((path, index) => {
+    const change = changes.get(normalizePath(path));
+    if (change === undefined) throw invalidField(`/paths/${index}`, "must be a file with uncommitted changes");
+    return change;
+  });
+  if (new Set(chosen).size === changes.size) return all;
+  const file = join(storePath, "commit-index");
+  // A gateway that was killed may have left the lock.
+  await rm(`${file}.lock`, { force: true });
+  try {
+    const tree = await overlayTree(git, file, headTree, chosen);
+    return { headTree, tree, index: await overlayTree(git, file, checkpoint.index, chosen), isPartial: true };
+  } finally {
+    await rm(file, { force: true });
+  }
+}

@@ -1,0 +1,130 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { joinRecords } from "../../../sessions/changes/git-text.ts";
+import { changedPaths, SUBMODULE, type TreeChange, type TreeFile } from "../../../sessions/changes/tree-diff.ts";
+import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
+import { configVariables, expectSuccess, type Git } from "../../../sessions/git/git.ts";
+import { FolderFiles } from "./folder-files.ts";
+import { copyLfsContent } from "./lfs-objects.ts";
+import { expectNoNewFilters } from "./new-filters.ts";
+import { overlayTree, setEntries } from "./overlay-tree.ts";
+import { filesConflict, type Staging } from "./staging.ts";
+import { NO_PROGRAMS } from "./user-git.ts";
+
+/** A path that the session has changed. */
+interface Candidate extends Pick<TreeChange, "path" | "bytes" | "after"> {
+  /** The file in each base, in their order. */
+  readonly versions: readonly (TreeFile | null)[];
+}
+
+/** The temporary index holds only the changed paths, and must leave nothing in the folder's `.git`. */
+const TEMPORARY_INDEX = ["core.splitIndex", "core.sparseCheckout", "core.ignoreStat"].map((name) => [name, "false"]);
+
+/**
+ * Applies the work of a session to the working files of the folder, or changes nothing. The folder's index and objects stay unchanged.
+ *
+ * @param bases trees that the folder's files may stem from: those that were applied, newest first, and last that of the first checkpoint
+ * @throws GatewayError CONFLICT
+ */
+export async function deliverApply(staging: Staging, bases: readonly string[], target: string): Promise<void> {
+  const { bare, scratch } = staging;
+  const candidates = await candidatesOf(bare, bases, target);
+  const submodules = candidates.filter(({ after, versions }) => [after, ...versions].some((file) => file?.mode === SUBMODULE));
+  if (submodules.length > 0) {
+    const paths = submodules.map(({ path }) => path);
+    throw filesConflict("/commit", paths, "Changes of submodules cannot be applied to files", "Commit the work, and merge it instead.");
+  }
+  const files = new FolderFiles(staging.folder);
+  const git = staging.staged.with({ GIT_INDEX_FILE: join(scratch, "index"), ...configVariables([...NO_PROGRAMS, ...TEMPORARY_INDEX]) });
+  const current = await readFolder(git, files, candidates);
+  const present = new Map((await changedPaths(bare, EMPTY_TREE, current)).map(({ path, after }) => [path, after]));
+  const changes: TreeChange[] = [];
+  const conflicts: string[] = [];
+  for (const candidate of candidates) {
+    const { path, bytes } = candidate;
+    const before = present.get(path) ?? null;
+    const after = await combine(staging, before, candidate);
+    if (after === "conflict") conflicts.push(path);
+    else if (!isSame(before, after)) changes.push({ path, bytes, before, after });
+  }
+  const lost = [...conflicts, ...(await files.obstacles(changes))];
+  if (lost.length > 0) {
+    const cause = "The work conflicts with changed, untracked, ignored or protected files of the folder";
+    throw filesConflict("/how", lost, cause, "Move them, or deliver the work as a branch.");
+  }
+  await expectNoNewFilters(staging, changes);
+  const blobs = changes.flatMap(({ after }) => after?.id ?? []);
+  await copyLfsContent(staging, blobs, true);
+  const result = await overlayTree(bare, join(scratch, "result"), current, changes);
+  // Before it writes, git checks that no file has changed since it was read.
+  expectSuccess(await git.run(["read-tree", "-m", "-u", current, result]), "The files cannot be written.");
+}
+
+async function candidatesOf(git: Git, bases: readonly string[], target: string): Promise<Candidate[]> {
+  const differences: Map<string, TreeChange>[] = [];
+  for (const base of bases) differences.push(new Map((await changedPaths(git, base, target)).map((change) => [change.path, change])));
+  const all = new Map(differences.flatMap((difference) => [...difference]));
+  return [...all.values()].map(({ path, bytes, after }) => {
+    const versions = differences.map((difference) => (difference.get(path) ?? { before: after }).before);
+    return { path, bytes, after, versions };
+  });
+}
+
+/** Returns a tree with the folder's files at these paths, as the user's git would stage them. */
+async function readFolder(git: Git, files: FolderFiles, candidates: readonly Candidate[]): Promise<string> {
+  const present: Candidate[] = [];
+  for (const candidate of candidates) if (await files.hasFile(candidate.bytes)) present.push(candidate);
+  // Git takes the mode from the earlier entry if the file system has none, and keeps CRLF if that entry has it.
+  const earlier = present.map(({ bytes, versions, after }) => ({ bytes, after: versions.find((file) => file !== null) ?? after }));
+  await setEntries(git, earlier);
+  await git.bytes(["update-index", "--add", "-z", "--stdin"], { input: joinRecords(present.map(({ bytes }) => bytes)) });
+  return git.text(["write-tree"]);
+}
+
+/** Returns the file that has the changes of both the folder and the session. */
+async function combine(staging: Staging, ours: TreeFile | null, candidate: Candidate): Promise<TreeFile | null | "conflict"> {
+  const { after: theirs, versions } = candidate;
+  if (isSame(ours, theirs) || versions.some((version) => isSame(version, ours))) return theirs;
+  const bases = versions.filter(isRegular);
+  if (!isRegular(ours) || !isRegular(theirs) || bases.length === 0) {
+    // The folder has changed the file after it had received this version.
+    return versions.length > 1 && isSame(versions[0] ?? null, theirs) ? ours : "conflict";
+  }
+  const base = await nearest(staging.bare, ours, bases);
+  const id = await mergeContent(staging, [ours.id, base.id, theirs.id]);
+  return id === null ? "conflict" : { id, mode: base.mode === theirs.mode ? ours.mode : theirs.mode };
+}
+
+/** Returns the version that a file differs least from. The user may have kept an earlier delivery, or discarded it. */
+async function nearest(git: Git, file: TreeFile, versions: readonly TreeFile[]): Promise<TreeFile> {
+  let best = { version: file, distance: Number.POSITIVE_INFINITY };
+  for (const version of versions) {
+    const counts = versions.length === 1 ? "" : await git.text(["diff", "--numstat", version.id, file.id]);
+    const distance = counts.split("\t", 2).reduce((sum, count) => sum + (Number(count) || 0), 0);
+    if (distance < best.distance) best = { version, distance };
+  }
+  return best.version;
+}
+
+/** Merges three blobs by lines. Returns null if they conflict, or are binary. */
+async function mergeContent(
+  { bare, scratch }: Staging,
+  ids: readonly [ours: string, base: string, theirs: string],
+): Promise<string | null> {
+  const [ours, base, theirs] = ids;
+  if (base === theirs || ours === theirs) return ours;
+  if (base === ours) return theirs;
+  for (const id of ids) {
+    expectSuccess(await bare.read(["cat-file", "blob", id], {}, (content) => writeFile(join(scratch, `${id}.blob`), content)));
+  }
+  const { exitCode } = await bare.run(["merge-file", "--quiet", ...ids.map((id) => `${id}.blob`)]);
+  return exitCode === 0 ? bare.text(["hash-object", "-w", "--no-filters", `${ours}.blob`]) : null;
+}
+
+function isSame(one: TreeFile | null, other: TreeFile | null): boolean {
+  return one?.id === other?.id && one?.mode === other?.mode;
+}
+
+function isRegular(file: TreeFile | null): file is TreeFile {
+  return file?.mode.startsWith("100") === true;
+}

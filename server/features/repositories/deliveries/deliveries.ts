@@ -1,0 +1,83 @@
+import { resolve } from "node:path";
+import type { DeliveryReceipt, NewDelivery } from "../../../../generated/gateway/types.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
+import { isSessionCommit, resolveRevisions } from "../../../sessions/changes/store-queries.ts";
+import type { CheckpointStore, Checkpoints } from "../../../sessions/git/checkpoints.ts";
+import type { SessionCall } from "../../../sessions/session-call.ts";
+import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
+import { deliverApply } from "./deliver-apply.ts";
+import { deliverBranch } from "./deliver-branch.ts";
+import { deliverMerge } from "./deliver-merge.ts";
+import { type Staging, withStaging } from "./staging.ts";
+import type { Author } from "./user-git.ts";
+
+/** The folder that gets the work of a session. */
+export interface Destination {
+  readonly folder: string;
+  /** The session's own branch. */
+  readonly branch: string;
+  /** Author of a merge commit. */
+  readonly author: Author;
+}
+
+/** Number of earlier deliveries by `apply` that the files of a folder are compared with. */
+const MAX_APPLIED = 10;
+
+/** Brings the work of sessions into folders, one delivery to a folder at a time. Reads commits only from the session's store. */
+export class Deliveries {
+  readonly #storage: Storage;
+  readonly #checkpoints: Checkpoints;
+  readonly #history: CheckpointHistory;
+  readonly #queue = new SerialQueue();
+
+  constructor(storage: Storage, checkpoints: Checkpoints) {
+    this.#storage = storage;
+    this.#checkpoints = checkpoints;
+    this.#history = new CheckpointHistory(storage);
+  }
+
+  /** Appends `commit.delivered`. @throws GatewayError NOT_FOUND, CONFLICT, INVALID_STATE; GitError */
+  async deliver({ commit, how = "branch", replaces }: NewDelivery, destination: Destination, call: SessionCall): Promise<DeliveryReceipt> {
+    const { folder, branch, author } = destination;
+    const { session } = call;
+    const { tenantId, userId } = call.membership;
+    const store = await this.#checkpoints.storeOf(tenantId, session.record);
+    if (!(await isSessionCommit(store, commit))) {
+      if ((await store.read(commit)) === null) throw new GatewayError("NOT_FOUND", `The session has no commit ${commit}.`);
+      if (how !== "apply") throw new GatewayError("INVALID_STATE", "A checkpoint can only be applied. Commit the files first.");
+    }
+    const run = async (staging: Staging): Promise<DeliveryReceipt> => {
+      if (how === "merge") return { how, ...(await deliverMerge(staging, branch, commit)) };
+      if (how === "apply") return deliverApply(staging, await this.#basesOf(session, store), commit).then(() => ({ how }));
+      return deliverBranch(staging, branch, commit, replaces).then(() => ({ how, branch, commit }));
+    };
+    const { layout } = this.#storage;
+    const [workspace, scratch] = [resolve(layout.workspace(session.record.id)), resolve(layout.session(session.record.id), "delivery")];
+    return this.#queue.run(folder, async () => {
+      const receipt = await withStaging({ folder, workspace, scratch, store: store.path, author }, run);
+      if (session.deletion !== null) return receipt;
+      session.append([
+        { type: "commit.delivered", commit, how, ...(receipt.branch === undefined ? {} : { branch: receipt.branch }), userId },
+      ]);
+      session.log.keepAnswer(call.keptAnswer({ status: 200, body: receipt }));
+      return receipt;
+    });
+  }
+
+  /** See `deliverApply`. */
+  async #basesOf(session: SessionRuntime, { git }: CheckpointStore): Promise<string[]> {
+    const [first, applied] = await Promise.all([this.#history.first(session), this.#history.delivered(session, "apply")]);
+    const commits = [...[...new Set(applied)].slice(0, MAX_APPLIED), first];
+    const trees = await resolveRevisions(
+      git,
+      commits.map((commit) => `${commit}^{tree}`),
+    );
+    if (first === null || trees.at(-1) === null) {
+      throw new GatewayError("INVALID_STATE", "The first checkpoint of the session is missing. Commit the work, and merge it instead.");
+    }
+    return trees.filter((tree) => tree !== null);
+  }
+}

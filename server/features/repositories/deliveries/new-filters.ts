@@ -1,0 +1,50 @@
+import type { TreeChange, TreeFile } from "../../../sessions/changes/tree-diff.ts";
+import type { Git } from "../../../sessions/git/git.ts";
+import { filesConflict, type Staging } from "./staging.ts";
+
+/** Attributes that are commonly set without a value. Any other may be a macro of the user that sets `filter`. */
+const FLAG = /^(text|binary|diff|merge|delta|crlf|ident|whitespace|lockable|export-(ignore|subst)|(linguist|gitlab)-[\w-]+)$/;
+const PATTERN = /^\s*("(\\.|[^"\\])*"|\S+)/;
+
+/** Returns the names of the filters that the user's git has. */
+export async function filtersOf(git: Git): Promise<Set<string>> {
+  const { output } = await git.run(["config", "-z", "--name-only", "--get-regexp", "^filter\\..*\\.(clean|smudge|process)$"]);
+  const keys = output.toString().split("\0").slice(0, -1);
+  return new Set(keys.map((key) => key.slice("filter.".length, key.lastIndexOf("."))));
+}
+
+/**
+ * Rejects changes that would make the user's git run one of its filters on files that the session has chosen. Turning the filter off for
+ * the delivery would not do, because the next `git status` in the folder runs it. LFS only moves content, so the session may select it,
+ * but not its server.
+ *
+ * @throws GatewayError CONFLICT
+ */
+export async function expectNoNewFilters({ git, bare }: Staging, changes: readonly TreeChange[]): Promise<void> {
+  const settings = changes.filter(({ path, after }) => after !== null && /(^|\/)\.gitattributes$|^\.lfsconfig$/i.test(path));
+  if (settings.length === 0) return;
+  const filters = await filtersOf(git);
+  const hasLfs = filters.delete("lfs");
+  const read = async (file: TreeFile | null) => (file?.mode.startsWith("100") ? bare.text(["cat-file", "blob", file.id]) : "");
+  const found: string[] = [];
+  for (const { path, before, after } of settings) {
+    if (/^\.lfsconfig$/i.test(path) ? hasLfs : selectsFilter(await read(before), await read(after), filters)) found.push(path);
+  }
+  if (found.length === 0) return;
+  const advice = "Deliver it as a branch, and merge that yourself after reading these files.";
+  throw filesConflict("/commit", found, "The work changes how the filters of your git are used, which run outside of the sandbox", advice);
+}
+
+/** Whether a new line of an attributes file may select one of some filters. Pure. */
+function selectsFilter(before: string, after: string, filters: ReadonlySet<string>): boolean {
+  if (filters.size === 0) return false;
+  const known = new Set(before.split("\n"));
+  return after.split("\n").some((line) => {
+    if (known.has(line) || /^[ \t\r]*#/.test(line)) return false;
+    // Git ends a line at NUL, and takes a pattern that is badly quoted as it is.
+    const words = line.split(/[\s\0]+/);
+    if (words.some((word) => word.startsWith("filter=") && filters.has(word.slice("filter=".length)))) return true;
+    const attributes = line.replace(PATTERN, "").split(/[\s\0]+/);
+    return attributes.some((word) => /^[^-!=][^=]*$/.test(word) && !FLAG.test(word));
+  });
+}

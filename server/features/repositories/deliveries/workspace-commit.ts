@@ -1,0 +1,118 @@
+import { join } from "node:path";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { safeMessage } from "../../../core/security/error-message.ts";
+import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
+import { resolveRevisions } from "../../../sessions/changes/store-queries.ts";
+import { copyObjects } from "../../../sessions/git/copy-objects.ts";
+import { configVariables, Git } from "../../../sessions/git/git.ts";
+import type { GitPlace } from "../../../sessions/git/git-sandboxes.ts";
+import { type Author, authorVariables, NO_PROGRAMS } from "./user-git.ts";
+
+/** A commit whose trees are in the session's store. */
+export interface PlannedCommit {
+  readonly store: Git;
+  readonly message: string;
+  readonly author: Author;
+  /** HEAD of the reviewed checkpoint, and its tree. */
+  readonly head: string | null;
+  readonly headTree: string;
+  readonly tree: string;
+  /** Tree of the index afterwards. */
+  readonly index: string;
+  /** Whether some changed files stay uncommitted. */
+  readonly isPartial: boolean;
+  /** If false, no program runs that the workspace names. */
+  readonly runsHooks: boolean;
+}
+
+/** Number of last lines of the hooks' output that an error contains. */
+const SHOWN_LINES = 50;
+// biome-ignore lint/suspicious/noControlCharactersInRegex: colours of a terminal
+const COLOURS = /\x1b\[[0-9;?]*[A-Za-z]/g;
+
+/**
+ * Commits a tree of the store in a workspace. The commit has its own index, so the workspace's index is unchanged if it fails.
+ *
+ * @throws GatewayError CONFLICT, INVALID_STATE
+ * @throws GitError
+ */
+export async function commitInWorkspace({ sandbox, workspace, scratch }: GitPlace, plan: PlannedCommit): Promise<void> {
+  const { store, head, headTree, tree, index } = plan;
+  const signal = AbortSignal.timeout(LIMITS.commitTimeout);
+  const git = new Git(sandbox, workspace, authorVariables(plan.author));
+  const plain = git.with({ ...configVariables(NO_PROGRAMS), GIT_ALLOW_PROTOCOL: "none" });
+  const output: string[] = [];
+  try {
+    const merged = await checkState(plain, workspace, plan, signal);
+    const receive = (input: AsyncIterable<Uint8Array>) => plain.bytes(["unpack-objects", "-q"], { input, signal });
+    await copyObjects({ from: store, to: plain, revisions: [tree, index, `^${headTree}`], receive, signal });
+    if (!plan.runsHooks) {
+      // Without the times of files in the index, git compares no working file, and so starts no filter.
+      const parents = [head, merged].flatMap((parent) => (parent === null ? [] : ["-p", parent]));
+      const input = `${plan.message.trim()}\n`;
+      const commit = await plain.text(["commit-tree", "--no-gpg-sign", ...parents, tree], { input, signal });
+      await plain.bytes(["read-tree", index], { signal });
+      await plain.bytes(["update-ref", "-m", "commit", "HEAD", commit, head ?? ""], { signal });
+      if (merged !== null) await plain.bytes(["update-ref", "-d", "MERGE_HEAD"], { signal });
+      return;
+    }
+    const indexed = { GIT_INDEX_FILE: join(scratch, "index") };
+    await plain.bytes(["read-tree", tree], { environment: indexed, signal });
+    const onLine = (line: string) => {
+      if (output.push(line) > SHOWN_LINES) output.shift();
+      return true;
+    };
+    // Hook managers download their tools with git.
+    const environment = { ...indexed, ...configVariables([["maintenance.auto", "false"]]), GIT_ALLOW_PROTOCOL: "file:http:https" };
+    const args = ["commit", "--quiet", "--no-gpg-sign", "--cleanup=whitespace", "--file=-"];
+    const exit = await git.run(args, { environment, input: plan.message, signal, onLine }).catch((error: unknown) => {
+      if (!signal.aborted) throw error;
+      return null;
+    });
+    // Also if `post-commit` was stopped.
+    await updateIndex(plain, plan);
+    signal.throwIfAborted();
+    if (exit?.exitCode !== 0) throw rejection("The commit was rejected, usually by a hook of the repository.", output);
+  } catch (error) {
+    if (!signal.aborted) throw error;
+    throw rejection(`The commit and its hooks took longer than ${LIMITS.commitTimeout / 60_000} minutes.`, output);
+  }
+}
+
+/** Returns the commit that is being merged; null if there is none. */
+async function checkState(git: Git, workspace: string, plan: PlannedCommit, signal: AbortSignal): Promise<string | null> {
+  const [head, merged = null] = await resolveRevisions(git, ["HEAD", "MERGE_HEAD"], signal);
+  if (head !== plan.head) throw new GatewayError("CONFLICT", "Another commit was checked out meanwhile. Review the changes again.");
+  for (const folder of ["rebase-merge", "rebase-apply"]) {
+    if ((await statWorkspaceEntry(workspace, `.git/${folder}`)) === null) continue;
+    throw new GatewayError("INVALID_STATE", "A rebase is in progress. Ask the agent to complete or abort it.");
+  }
+  if ((await git.bytes(["ls-files", "--unmerged"], { signal })).length > 0) {
+    throw new GatewayError("INVALID_STATE", "Some files have unresolved conflicts. Ask the agent to resolve and stage them.");
+  }
+  if (merged !== null && plan.isPartial) {
+    throw new GatewayError("INVALID_STATE", "A merge is in progress, and its commit must contain all files. Commit without paths.");
+  }
+  if (merged === null && plan.tree === plan.headTree) throw new GatewayError("INVALID_STATE", "There is nothing to commit.");
+  return merged;
+}
+
+/** Brings the committed files into the workspace's index, as the hooks have left them. No-op if there is no new commit. */
+async function updateIndex(git: Git, { head, headTree, isPartial }: PlannedCommit): Promise<void> {
+  const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
+  if ((await resolveRevisions(git, ["HEAD"], signal))[0] === head) return;
+  if (!isPartial) return void (await git.bytes(["reset", "--quiet", "--refresh"], { signal }));
+  const input = await git.bytes(["diff-tree", "-r", "-z", "--name-only", headTree, "HEAD", "--"], { signal });
+  if (input.length === 0) return;
+  await git.bytes(["--literal-pathspecs", "reset", "--quiet", "--refresh", "--pathspec-from-file=-", "--pathspec-file-nul"], {
+    input,
+    signal,
+  });
+}
+
+function rejection(summary: string, output: readonly string[]): GatewayError {
+  const lines = output.map((line) => line.replace(COLOURS, "").trim()).filter((line) => line !== "");
+  const details = lines.map((line) => ({ path: "", message: safeMessage(line) }));
+  return new GatewayError("INVALID_STATE", safeMessage([summary, ...lines.slice(-3)].join(" ")), details.length === 0 ? {} : { details });
+}

@@ -1,0 +1,83 @@
+import { isDeepStrictEqual } from "node:util";
+import type { ChangeTotals } from "../../../generated/gateway/types.ts";
+import type { Logger } from "../../core/observability/logger.ts";
+import type { Checkpoint } from "../git/checkpoints.ts";
+import type { SessionGit } from "../git/session-git.ts";
+import type { SessionRuntime } from "../session-runtime.ts";
+import type { BranchBases } from "./branch-bases.ts";
+import { treeOf } from "./store-queries.ts";
+import { changedFiles, totalsOf } from "./tree-diff.ts";
+
+export interface ChangeTrackerOptions {
+  readonly git: Pick<SessionGit, "checkpoints" | "setFields">;
+  readonly bases: BranchBases;
+  readonly log: Logger;
+}
+
+interface Tracked {
+  newest: Checkpoint;
+  /** The checkpoint that `Session.changes` describes; null if that is unknown. */
+  counted: Checkpoint | null;
+  isCounting: boolean;
+}
+
+/** Keeps `Session.changes` at the newest checkpoint, in the background. */
+export class ChangeTracker {
+  readonly #options: ChangeTrackerOptions;
+  readonly #sessions = new WeakMap<SessionRuntime, Tracked>();
+  readonly #running = new Set<Promise<void>>();
+  #isStopped = false;
+
+  constructor(options: ChangeTrackerOptions) {
+    this.#options = options;
+  }
+
+  /** Starts to count the changes of a new checkpoint. Of those that arrive meanwhile, only the newest is counted. */
+  follow(tenantId: string, session: SessionRuntime, checkpoint: Checkpoint): void {
+    const tracked = this.#sessions.get(session) ?? { newest: checkpoint, counted: null, isCounting: false };
+    this.#sessions.set(session, tracked);
+    tracked.newest = checkpoint;
+    if (tracked.isCounting) return;
+    const running = this.#catchUp(tenantId, session, tracked).finally(() => this.#running.delete(running));
+    this.#running.add(running);
+  }
+
+  /** Stores the totals that a review has found, unless there is a newer checkpoint. */
+  async report(tenantId: string, session: SessionRuntime, checkpoint: Checkpoint, changes: ChangeTotals): Promise<void> {
+    const tracked = this.#sessions.get(session);
+    if (session.deletion !== null || (tracked !== undefined && tracked.newest.id !== checkpoint.id)) return;
+    if (tracked !== undefined) tracked.counted = checkpoint;
+    if (!isDeepStrictEqual(session.record.changes, changes)) await this.#options.git.setFields(tenantId, session.record.id, { changes });
+  }
+
+  /** Starts no further count, and waits for those that are running. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await Promise.all(this.#running);
+  }
+
+  async #catchUp(tenantId: string, session: SessionRuntime, tracked: Tracked): Promise<void> {
+    const { git, bases, log } = this.#options;
+    const isWanted = () => !this.#isStopped && session.deletion === null;
+    tracked.isCounting = true;
+    session.runningRequests++;
+    try {
+      while (isWanted() && (tracked.counted?.tree !== tracked.newest.tree || tracked.counted.head !== tracked.newest.head)) {
+        const { newest, counted } = tracked;
+        const store = await git.checkpoints.storeOf(tenantId, session.record);
+        // Commits that the mirror lacks can only have arrived if HEAD has moved. A new session has just updated its mirror.
+        const mayHaveMerged = counted === null ? session.record.changes !== null : counted.head !== newest.head;
+        if (mayHaveMerged) await bases.refresh(tenantId, session.record);
+        const { commit } = await bases.find(tenantId, session, store, newest.head);
+        const files = await changedFiles(store.git, await treeOf(store.git, commit), newest.tree);
+        // A review that has reported meanwhile has used a newer mirror.
+        if (tracked.counted === counted) await this.report(tenantId, session, newest, totalsOf(files));
+      }
+    } catch (error) {
+      if (isWanted()) log.warn({ tenantId, sessionId: session.record.id, error }, "counting the changes of a session failed");
+    } finally {
+      tracked.isCounting = false;
+      session.runningRequests--;
+    }
+  }
+}

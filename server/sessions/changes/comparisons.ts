@@ -1,0 +1,106 @@
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { EMPTY_TREE } from "../git/checkpoint.ts";
+import type { Checkpoint, CheckpointStore, Checkpoints } from "../git/checkpoints.ts";
+import { GitError } from "../git/git.ts";
+import type { SessionRuntime } from "../session-runtime.ts";
+import type { BranchBases } from "./branch-bases.ts";
+import type { CheckpointHistory } from "./checkpoint-history.ts";
+import { treeOf } from "./store-queries.ts";
+
+/** The two sides of a review. */
+export interface Comparison {
+  readonly store: CheckpointStore;
+  /** Tree before the changes. */
+  readonly from: string;
+  /** Has the tree with the changes. */
+  readonly checkpoint: Checkpoint;
+  /** The commits that this one contains are outside of the scope; null if none is. */
+  readonly since: string | null;
+  readonly warnings: readonly (string | undefined)[];
+}
+
+export interface ComparisonsOptions {
+  readonly checkpoints: Checkpoints;
+  readonly history: CheckpointHistory;
+  readonly bases: BranchBases;
+}
+
+/** Chooses the trees that each scope of a review compares. All methods throw a GatewayError INVALID_STATE if there is no repository. */
+export class Comparisons {
+  readonly #options: ComparisonsOptions;
+
+  constructor(options: ComparisonsOptions) {
+    this.#options = options;
+  }
+
+  async ofBranch(tenantId: string, session: SessionRuntime): Promise<Comparison> {
+    const { bases } = this.#options;
+    const [outdated, { store, checkpoint, warnings }] = await Promise.all([
+      bases.refresh(tenantId, session.record),
+      this.#current(tenantId, session),
+    ]);
+    const { commit, tip, warning } = await bases.find(tenantId, session, store, checkpoint.head);
+    return { store, from: await treeOf(store.git, commit), checkpoint, since: tip, warnings: [...warnings, warning, outdated] };
+  }
+
+  async ofUncommitted(tenantId: string, session: SessionRuntime): Promise<Comparison> {
+    const current = await this.#current(tenantId, session);
+    const { head } = current.checkpoint;
+    return { ...current, from: await treeOf(current.store.git, head), since: head };
+  }
+
+  /** @throws GatewayError NOT_FOUND */
+  async ofTurn(tenantId: string, session: SessionRuntime, turnId: string): Promise<Comparison> {
+    const turn = await this.#options.history.ofTurn(session, turnId);
+    if (turn === null) throw new GatewayError("NOT_FOUND", "The session has no such turn, or it has not started.");
+    const unrecorded = new GatewayError("INVALID_STATE", "The turn has no checkpoint. The versions of its files show what it changed.");
+    const isRunning = session.state.active?.turn.turnId === turnId;
+    // Without an earlier checkpoint, only the turn that has created the repository is known to have begun with nothing.
+    if (turn.before === null && !turn.isExact) throw unrecorded;
+    const current = turn.after === null ? await this.#current(tenantId, session) : null;
+    const store = current?.store ?? (await this.#options.checkpoints.storeOf(tenantId, session.record));
+    const read = (id: string | null) => (id === null ? null : store.read(id));
+    const [before, checkpoint] = await Promise.all([read(turn.before), current?.checkpoint ?? read(turn.after)]);
+    if (checkpoint === null || (before === null && turn.before !== null)) throw unrecorded;
+    const inexact = "A checkpoint of this turn is missing, so changes from before or after it may be included.";
+    const warnings = [...(current?.warnings ?? []), turn.isExact && (isRunning || turn.after !== null) ? undefined : inexact];
+    return { store, from: before?.tree ?? EMPTY_TREE, checkpoint, since: before?.head ?? null, warnings };
+  }
+
+  /** Takes a checkpoint. If that fails, returns the newest one with a warning. */
+  async #current(tenantId: string, session: SessionRuntime): Promise<Pick<Comparison, "store" | "checkpoint" | "warnings">> {
+    const { checkpoints, history } = this.#options;
+    expectCloned(session);
+    const taken = await checkpoints.take(tenantId, session).catch((error: unknown) => {
+      if (error instanceof GitError) return error;
+      throw error;
+    });
+    if (taken === null) throw noRepository();
+    const store = await checkpoints.storeOf(tenantId, session.record);
+    if (!(taken instanceof GitError)) return { store, checkpoint: taken, warnings: [] };
+    const newest = await history.newest(session);
+    const checkpoint = newest === null ? null : await store.read(newest);
+    if (checkpoint === null) throw taken;
+    return { store, checkpoint, warnings: [`These are the changes of an earlier checkpoint. ${taken.message}`] };
+  }
+}
+
+/** @throws GatewayError INVALID_STATE if the clone of a session is not complete */
+export function expectCloned({ record }: SessionRuntime): void {
+  const state = (record.source ?? record.repository)?.state;
+  if (state === "cloning") throw new GatewayError("INVALID_STATE", "The repository is still being cloned. Try again when it is ready.");
+  if (state === "failed") throw new GatewayError("INVALID_STATE", "Cloning the repository has failed. The next turn tries again.");
+}
+
+export function noRepository(): GatewayError {
+  return new GatewayError("INVALID_STATE", "The workspace of the session is not a git repository.");
+}
+
+/** Runs work, and reports a failure of git to the client. */
+export async function reportingGitErrors<Result>(work: () => Promise<Result>): Promise<Result> {
+  try {
+    return await work();
+  } catch (error) {
+    throw error instanceof GitError ? new GatewayError("INVALID_STATE", error.message) : error;
+  }
+}

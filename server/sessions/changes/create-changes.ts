@@ -1,0 +1,18 @@
+import type { ModuleContext } from "../../core/modules/module.ts";
+import type { SessionGit } from "../git/session-git.ts";
+import { type BaseOrigins, BranchBases } from "./branch-bases.ts";
+import { ChangeTracker } from "./change-tracker.ts";
+import { ChangesOperations } from "./changes-operations.ts";
+import { CheckpointHistory } from "./checkpoint-history.ts";
+import { Comparisons } from "./comparisons.ts";
+
+/** Creates the endpoints for reviews, and lets `Session.changes` follow the checkpoints until `stop` is called. */
+export function createChanges({ storage, log }: Pick<ModuleContext, "storage" | "log">, git: SessionGit, origins: BaseOrigins) {
+  const { checkpoints } = git;
+  const history = new CheckpointHistory(storage);
+  const bases = new BranchBases({ layout: storage.layout, origins, history, log });
+  const tracker = new ChangeTracker({ git, bases, log });
+  checkpoints.onTaken((tenantId, session, checkpoint) => tracker.follow(tenantId, session, checkpoint));
+  const comparisons = new Comparisons({ checkpoints, history, bases });
+  return { operations: new ChangesOperations({ checkpoints, comparisons, history, tracker, origins }), stop: () => tracker.stop() };
+}

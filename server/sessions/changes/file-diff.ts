@@ -1,0 +1,75 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { DiffHunk, FileDiff } from "../../../generated/gateway/types.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import type { Git } from "../git/git.ts";
+import { decodeLines } from "./git-text.ts";
+import { SUBMODULE, type TreeFile } from "./tree-diff.ts";
+
+/** Git treats a file as binary if it has a NUL among this many first bytes. */
+const SNIFFED_BYTES = 8000;
+const HUNK_HEADER = /^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@/;
+
+/** Content of a version of a file. Of one that is too large, only the first bytes. */
+interface Version {
+  readonly bytes: Buffer;
+  readonly isTooLarge: boolean;
+}
+
+/** Compares two versions of a file. Null stands for a file that does not exist. */
+export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFile | null): Promise<FileDiff> {
+  const versions = await Promise.all([before, after].map((file) => file && readVersion(git, file)));
+  const binary = versions.some((version) => version?.bytes.subarray(0, SNIFFED_BYTES).includes(0));
+  if (versions.some((version) => version?.isTooLarge)) return { hunks: [], binary, tooLarge: true };
+  if (binary) return { hunks: [], binary };
+  const [oldContent, newContent] = versions.map((version) => (version === null ? undefined : decodeLines(version.bytes)));
+  const hunks =
+    before === null || after === null || before.mode === SUBMODULE || after.mode === SUBMODULE
+      ? replacement(oldContent ?? "", newContent ?? "")
+      : parseHunks(decodeLines(await git.bytes(["diff", "--no-ext-diff", "--no-textconv", "--text", before.id, after.id])));
+  return { hunks, binary, ...omitUndefined({ oldContent, newContent }) };
+}
+
+async function readVersion(git: Git, { mode, id }: TreeFile): Promise<Version> {
+  if (mode === SUBMODULE) return { bytes: Buffer.from(`Subproject commit ${id}\n`), isTooLarge: false };
+  if (Number(await git.text(["cat-file", "-s", id])) <= LIMITS.fileBytes) {
+    return { bytes: await git.bytes(["cat-file", "blob", id]), isTooLarge: false };
+  }
+  let bytes = Buffer.alloc(0);
+  const enough = new AbortController();
+  const reading = git.read(["cat-file", "blob", id], { signal: enough.signal }, async (output) => {
+    for await (const piece of output as AsyncIterable<Buffer>) {
+      if (bytes.length < SNIFFED_BYTES) bytes = Buffer.concat([bytes, piece]);
+      else enough.abort();
+    }
+  });
+  await reading.catch((error: unknown) => {
+    if (!enough.signal.aborted) throw error;
+  });
+  return { bytes, isTooLarge: true };
+}
+
+/** Parses the unified diff of one file. Pure. */
+function parseHunks(diff: string): DiffHunk[] {
+  const hunks: DiffHunk[] = [];
+  for (const line of diff.split("\n")) {
+    const header = HUNK_HEADER.exec(line);
+    if (header !== null) {
+      const number = (group: number) => Number(header[group] ?? 1);
+      hunks.push({ oldStart: number(1), oldLines: number(2), newStart: number(3), newLines: number(4), lines: [] });
+    } else if (line !== "") hunks.at(-1)?.lines.push(line);
+  }
+  return hunks;
+}
+
+/** Returns the hunk that replaces all of a text. Pure. */
+function replacement(before: string, after: string): DiffHunk[] {
+  if (before === after) return [];
+  const side = (text: string, sign: string) => {
+    const lines = text === "" ? [] : text.replace(/\n$/, "").split("\n");
+    const end = text === "" || text.endsWith("\n") ? [] : ["\\ No newline at end of file"];
+    return { start: Math.min(lines.length, 1), count: lines.length, lines: [...lines.map((line) => sign + line), ...end] };
+  };
+  const [removed, added] = [side(before, "-"), side(after, "+")];
+  const lines = [...removed.lines, ...added.lines];
+  return [{ oldStart: removed.start, oldLines: removed.count, newStart: added.start, newLines: added.count, lines }];
+}

@@ -1,0 +1,59 @@
+import type { CommitSummary } from "../../../generated/gateway/types.ts";
+import { truncate } from "../../core/security/error-message.ts";
+import { EMPTY_TREE, OBJECT_ID } from "../git/checkpoint.ts";
+import type { CheckpointStore } from "../git/checkpoints.ts";
+import { expectSuccess, type Git } from "../git/git.ts";
+
+const MAX_COMMITS = 100;
+const MAX_SUBJECT_LENGTH = 500;
+
+/** Returns the object that each revision names; null for one that does not exist. */
+export async function resolveRevisions(git: Git, revisions: readonly string[], signal?: AbortSignal): Promise<(string | null)[]> {
+  const input = revisions.map((name) => `${name}\n`).join("");
+  const output = await git.text(["cat-file", "--batch-check=%(objectname)"], { input, signal });
+  return output.split("\n").map((line) => (OBJECT_ID.test(line) ? line : null));
+}
+
+/** Returns the tree of a commit; the empty tree for null. */
+export async function treeOf(git: Git, commit: string | null): Promise<string> {
+  return commit === null ? EMPTY_TREE : git.text(["rev-parse", "--verify", `${commit}^{tree}`]);
+}
+
+/** Returns null if the histories are unrelated. */
+export async function mergeBase(git: Git, one: string, other: string): Promise<string | null> {
+  const result = await git.run(["merge-base", one, other]);
+  if (result.exitCode === 1) return null;
+  expectSuccess(result);
+  return result.output.toString().trim();
+}
+
+/** Whether a commit contains another one, or equals it. */
+export async function isAncestor(git: Git, ancestor: string, commit: string): Promise<boolean> {
+  return (await mergeBase(git, ancestor, commit)) === ancestor;
+}
+
+/** Whether a commit was HEAD in a checkpoint of the store, or is an ancestor of such a commit. False for the checkpoints themselves. */
+export async function isSessionCommit({ git }: CheckpointStore, commit: string): Promise<boolean> {
+  const [found] = await resolveRevisions(git, [`${commit}^{commit}`]);
+  if (found !== commit) return false;
+  // The first parent of a checkpoint is the commit of its index. HEAD follows, if there is one.
+  const checkpoints = await git.text(["for-each-ref", "--format=%(parent)", "refs/checkpoints/"]);
+  const heads = new Set(checkpoints.split("\n").flatMap((parents) => parents.split(" ").slice(1)));
+  if (heads.has(commit)) return true;
+  const input = [commit, ...[...heads].map((head) => `^${head}`), ""].join("\n");
+  return (await git.text(["rev-list", "--max-count=1", "--stdin"], { input })) === "";
+}
+
+/** Returns the newest commits that `head` contains and `base` does not. */
+export async function commitsBetween(git: Git, base: string | null, head: string | null): Promise<CommitSummary[]> {
+  if (head === null || head === base) return [];
+  const range = base === null ? [head] : [head, `^${base}`];
+  const output = await git.text(["log", "-z", "--topo-order", `--max-count=${MAX_COMMITS}`, "--format=%H%B", ...range, "--"]);
+  const records = output.split("\0").filter((record) => /^[0-9a-f]{40}/.test(record));
+  return records.map((record) => ({ commit: record.slice(0, 40), subject: subjectOf(record.slice(40)) }));
+}
+
+/** Returns the first line of a commit's message. Pure. */
+export function subjectOf(message: string): string {
+  return truncate((message.trimStart().split("\n", 1)[0] ?? "").trimEnd(), MAX_SUBJECT_LENGTH);
+}

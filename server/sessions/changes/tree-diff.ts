@@ -1,0 +1,117 @@
+import { PassThrough } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import type { ChangedFile, ChangeTotals } from "../../../generated/gateway/types.ts";
+import { EMPTY_TREE } from "../git/checkpoint.ts";
+import { configVariables, expectSuccess, type Git } from "../git/git.ts";
+import { decodePath, splitBytes } from "./git-text.ts";
+
+/** A file in a tree. */
+export interface TreeFile {
+  /** Octal, as git prints it. */
+  readonly mode: string;
+  readonly id: string;
+}
+
+/** A path whose file differs between two trees. */
+export interface TreeChange {
+  /** The path as clients see it. */
+  readonly path: string;
+  /** The path as git stores it. */
+  readonly bytes: Buffer;
+  readonly before: TreeFile | null;
+  readonly after: TreeFile | null;
+}
+
+export const LINK = "120000";
+export const SUBMODULE = "160000";
+const MODES: Readonly<Record<string, ChangedFile["mode"]>> = { "100755": "executable", [LINK]: "link", [SUBMODULE]: "submodule" };
+
+/** Attributes such as `-diff` must not hide content. Larger files count as binary, so that git does not load them to count lines. */
+const PLAIN = { GIT_ATTR_SOURCE: EMPTY_TREE, ...configVariables([["core.bigFileThreshold", "32m"]]) };
+const DIFF_TREE = ["diff-tree", "-r", "--no-ext-diff", "--no-textconv", "--ignore-submodules=none"];
+
+/** Returns the paths that differ between two trees, without reading their content. A rename is a deletion and a creation. */
+export async function changedPaths(git: Git, from: string, to: string): Promise<TreeChange[]> {
+  if (from === to) return [];
+  const fields = splitBytes(await git.bytes([...DIFF_TREE, "-z", "--raw", "--no-renames", from, to]), "\0");
+  const changes: TreeChange[] = [];
+  for (let at = 0; at + 1 < fields.length; at += 2) {
+    const bytes = fields[at + 1] as Buffer;
+    const { before, after } = parseHeader(fields[at] as Buffer);
+    changes.push({ path: decodePath(bytes), bytes, before, after });
+  }
+  return changes;
+}
+
+/** Returns the files that differ between two trees, with renames and numbers of lines, sorted by path. */
+export async function changedFiles(git: Git, from: string, to: string): Promise<ChangedFile[]> {
+  if (from === to) return [];
+  return parseFiles(await git.with(PLAIN).bytes([...DIFF_TREE, "-z", "--raw", "--numstat", "--find-renames", from, to]));
+}
+
+export function totalsOf(files: readonly ChangedFile[]): ChangeTotals {
+  const sum = (key: "additions" | "deletions") => files.reduce((total, file) => total + file[key], 0);
+  return { files: files.length, additions: sum("additions"), deletions: sum("deletions") };
+}
+
+/** Streams the difference of two trees as a patch for `git apply`. */
+export function patchOf(git: Git, from: string, to: string, signal: AbortSignal): AsyncIterable<Uint8Array> {
+  return outputOf(git.with(PLAIN), [...DIFF_TREE, "--patch", "--binary", "--full-index", "--find-renames", from, to], { signal });
+}
+
+/** Streams the output of a command, which starts with the first read and is stopped if the reader leaves. @throws GitError if it fails */
+export async function* outputOf(git: Git, args: readonly string[], call: Parameters<Git["read"]>[1]): AsyncIterable<Uint8Array> {
+  const pieces = new PassThrough();
+  const stop = new AbortController();
+  const signal = call.signal === undefined ? stop.signal : AbortSignal.any([call.signal, stop.signal]);
+  const copy = (output: NodeJS.ReadableStream) => pipeline(output, pieces, { end: false, signal });
+  git
+    .read(args, { ...call, signal }, copy)
+    .then(expectSuccess)
+    .then(
+      () => pieces.end(),
+      (error: unknown) => pieces.destroy(stop.signal.aborted ? undefined : (error as Error)),
+    );
+  try {
+    yield* pieces;
+  } finally {
+    stop.abort();
+  }
+}
+
+/** Parses `:MODE MODE ID ID STATUS`. */
+function parseHeader(header: Buffer): Pick<TreeChange, "before" | "after"> & { readonly isRename: boolean } {
+  const [oldMode = "", mode = "", oldId = "", id = "", status = ""] = header.toString().slice(1).split(" ");
+  return {
+    before: status === "A" ? null : { mode: oldMode, id: oldId },
+    after: status === "D" ? null : { mode, id },
+    isRename: status.startsWith("R"),
+  };
+}
+
+/** Parses the records of `--raw`, and those of `--numstat` that follow in the same order. */
+function parseFiles(output: Buffer): ChangedFile[] {
+  const fields = splitBytes(output, "\0");
+  let at = 0;
+  const next = () => fields[at++] ?? Buffer.alloc(0);
+  const named: Omit<ChangedFile, "additions" | "deletions" | "binary">[] = [];
+  while (fields[at]?.[0] === ":".charCodeAt(0)) {
+    const { before, after, isRename } = parseHeader(next());
+    const [oldMode, newMode] = [before, after].map((file) => (file === null ? undefined : (MODES[file.mode] ?? "file")));
+    const mode = newMode ?? oldMode ?? "file";
+    named.push({
+      ...(isRename ? { oldPath: decodePath(next()) } : {}),
+      path: decodePath(next()),
+      change: isRename ? "renamed" : before === null ? "created" : after === null ? "deleted" : "modified",
+      mode,
+      ...(oldMode === undefined || oldMode === mode ? {} : { oldMode }),
+    });
+  }
+  const files = named.map((file) => {
+    const [added = "", deleted = ""] = next().toString().split("\t");
+    if (file.change === "renamed") at += 2;
+    const binary = added === "-";
+    return { ...file, additions: binary ? 0 : Number(added), deletions: binary ? 0 : Number(deleted), binary };
+  });
+  return files.sort((one, other) => (one.path < other.path ? -1 : 1));
+}
