@@ -87,7 +87,12 @@ export class SessionBuilder {
         return onTurn(tenantId, record, turnId);
       },
       checkpoints: {
-        beforeTurn: (turn, stop) => checkpoints.beforeTurn(tenantId, runtime, turn, stop),
+        beforeTurn: (turn, stop) => {
+          const taken = checkpoints.beforeTurn(tenantId, runtime, turn, stop);
+          if (record.inPlaceFolder === null || turn.startedBy === "agent") return taken;
+          const stored = files.captureUsersEdits(stop).catch((error: unknown) => logger.warn({ error }, "storing the user's edits failed"));
+          return Promise.all([taken, stored]).then(() => undefined);
+        },
         afterTurn: (stop) => checkpoints.afterTurn(tenantId, runtime, stop),
         stop: () => checkpoints.stop(runtime),
       },

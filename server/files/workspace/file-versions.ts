@@ -114,6 +114,18 @@ export class FileVersions {
     });
   }
 
+  /** Records the edits that the user of a project has made since the last turn, so that a rewind of the next one keeps them. */
+  captureUsersEdits(stop: AbortSignal): Promise<void> {
+    return this.#serialize(async () => {
+      const known = await this.#knownFiles();
+      const earlier = this.#listing;
+      const listing = await this.#list();
+      this.#listing = listing;
+      const edited = changedFiles(listing, known).filter(([path]) => known.has(path) || earlier?.present.has(path) === false);
+      await this.#addToBaseline(edited, await this.#removedFiles(listing), stop);
+    });
+  }
+
   /**
    * Records the files of the workspace as they are, without events. The first turn that changes such a file reports this version as
    * `baseline`. Call it after other programs than the agent have placed or removed files.
@@ -128,12 +140,7 @@ export class FileVersions {
       const known = await this.#knownFiles();
       const listing = await this.#list(start);
       this.#listing = start === "" ? listing : undefined;
-      const removed: string[] = [];
-      for (const [path, file] of known) {
-        const isInFolder = start === "" || path.startsWith(`${start}/`);
-        if (isInFolder && !file.deleted && (await this.#isDeleted(path, listing))) removed.push(path);
-      }
-      await this.#addToBaseline(changedFiles(listing, known), removed, stop);
+      await this.#addToBaseline(changedFiles(listing, known), await this.#removedFiles(listing, start), stop);
     });
   }
 
@@ -311,6 +318,16 @@ export class FileVersions {
       this.#workspace,
       placed.map(({ folder }) => folder),
     );
+  }
+
+  /** Returns the files of a folder that have a version and no longer exist. */
+  async #removedFiles(listing: PresentFiles, start = ""): Promise<string[]> {
+    const removed: string[] = [];
+    for (const [path, file] of await this.#knownFiles()) {
+      const isInFolder = start === "" || path.startsWith(`${start}/`);
+      if (isInFolder && !file.deleted && (await this.#isDeleted(path, listing))) removed.push(path);
+    }
+    return removed;
   }
 
   /** Whether a file no longer exists. One that a listing has left out may still be there. */
