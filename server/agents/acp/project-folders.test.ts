@@ -15,22 +15,24 @@ const FILES = {
   "unmarked/chat-old.jsonl": "",
 };
 const OTHERS = ["other/root", "other/chat-old.jsonl", "unmarked/chat-old.jsonl"];
+const WITHOUT_COPIES = ["own/root", "own/chats/chat-new.jsonl", ...OTHERS];
 
 test.each([
-  ["a deletion removes the folder of the workspace", true, OTHERS],
-  ["a rewind removes only the files of the copies", false, ["own/root", "own/chats/chat-new.jsonl", ...OTHERS]],
-])("%s", async (_, isDeleted, kept) => {
+  ["a deletion removes the folder of the workspace", { id: "one", isDeleted: true }, OTHERS],
+  ["a rewind removes only the files of the copies", { id: "one", isDeleted: false }, WITHOUT_COPIES],
+  [
+    "a deletion keeps the other conversations of a user's project",
+    { id: "two", isDeleted: true, project: "/data/one/workspace" },
+    WITHOUT_COPIES,
+  ],
+])("%s", async (_, session, kept) => {
   const home = await temporaryFolder();
   const projects = join(home, "projects");
   for (const [path, content] of Object.entries(FILES)) {
     await mkdir(dirname(join(projects, path)), { recursive: true });
     await writeFile(join(projects, path), content);
   }
-  await removeProjectFiles(
-    FOLDERS,
-    { HOME: join(home, "unused"), AGENT_HOME: home },
-    { ids: ["old-1"], session: { id: "one", isDeleted } },
-  );
+  await removeProjectFiles(FOLDERS, { HOME: join(home, "unused"), AGENT_HOME: home }, { ids: ["old-1"], session });
   const left = await readdir(projects, { recursive: true });
   expect(Object.keys(FILES).filter((path) => left.includes(path))).toEqual(kept);
 });

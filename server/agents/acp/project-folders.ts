@@ -9,7 +9,8 @@ import type { AgentCopies } from "../runtime/agent-runtime.ts";
 
 /**
  * Removes the files in which an agent has stored its copies. After a rewind, the folders of the workspace stay, because the agent may
- * already use them for a new session. Follows no link out of the agent's home.
+ * already use them for a new session. Those of a user's project always stay: they have other conversations, too. Follows no link out of
+ * the agent's home.
  *
  * @param environment environment of the agent
  */
@@ -18,9 +19,12 @@ export async function removeProjectFiles(folders: ProjectFolders, environment: E
   const named = environment[folders.homeVariable] || environment["HOME"] || homedir();
   const home = (await realpath(named).catch(nullIfMissing)) ?? named;
   const isOfCopy = (path: string) => ids.some((id) => posix.basename(path).includes(id.slice(0, folders.idLength)));
-  const found = await foldersOf(folders, home, session.id);
+  const found = await foldersOf(folders, home, (workspace) =>
+    // Each gateway of a cluster has another path for the workspace.
+    session.project === undefined ? workspace.split(sep).includes(session.id) : workspace.trim() === session.project,
+  );
   for (const folder of found) {
-    if (session.isDeleted) await removeFromHome(home, folder);
+    if (session.isDeleted && session.project === undefined) await removeFromHome(home, folder);
     for (const { path, isFolder } of await entriesOf(home, folder)) {
       if (isOfCopy(path)) await removeFromHome(home, path);
       else if (isFolder) found.push(path);
@@ -28,13 +32,12 @@ export async function removeProjectFiles(folders: ProjectFolders, environment: E
   }
 }
 
-/** Finds the folders of a session by its ID, because each gateway of a cluster has another path for the workspace. */
-async function foldersOf({ parents, marker }: ProjectFolders, home: string, sessionId: string): Promise<string[]> {
+async function foldersOf({ parents, marker }: ProjectFolders, home: string, isWanted: (workspace: string) => boolean): Promise<string[]> {
   const found: string[] = [];
   for (const parent of parents) {
     for (const { path } of await entriesOf(home, parent)) {
       const workspace = await readHomeFile(home, posix.join(path, marker));
-      if (workspace?.split(sep).includes(sessionId)) found.push(path);
+      if (workspace && isWanted(workspace)) found.push(path);
     }
   }
   return found;

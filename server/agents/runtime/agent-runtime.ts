@@ -208,8 +208,8 @@ export interface AgentCopies {
   readonly ids: readonly string[];
   /** Name that the program has announced. */
   readonly program?: string;
-  /** The gateway's session, and whether it was deleted instead of rewound. */
-  readonly session?: { readonly id: string; readonly isDeleted: boolean };
+  /** The gateway's session, and whether it was deleted instead of rewound. `project` is the user's folder in which it has worked. */
+  readonly session?: { readonly id: string; readonly isDeleted: boolean; readonly project?: string };
 }
 
 /** Storage for a text of each turn, which clients never receive. Forks copy it; exports do not. */

@@ -73,9 +73,10 @@ export class CopyRemover {
     change: () => Promise<void>,
   ): Promise<void> {
     const { storage, homes, log } = this.#options;
-    const { id: sessionId, agentType } = session.record;
+    const { id: sessionId, agentType, inPlaceFolder } = session.record;
     const stored = await readStoredSession(new MemoryFile(storage.layout, sessionId));
-    const copies = { ...copiesOf(stored), session: { id: sessionId, isDeleted: reason === "deleted" } };
+    const project = inPlaceFolder === null ? {} : { project: inPlaceFolder };
+    const copies = { ...copiesOf(stored), session: { id: sessionId, isDeleted: reason === "deleted", ...project } };
     const home = await readHomeRecord(storage.layout, sessionId);
     await change();
     const schedule = async (input: Deletion) => {
