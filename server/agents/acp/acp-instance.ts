@@ -197,6 +197,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
     return this.#setup.known;
   }
 
+  get isInPlace(): boolean {
+    return this.#context.provisions.supportFolder !== undefined;
+  }
+
   get readsMissingFilesAsEmpty(): boolean {
     return this.known?.readsMissingFilesAsEmpty === true && !this.#setup.readsErrorsAsText;
   }

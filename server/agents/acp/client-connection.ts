@@ -11,7 +11,7 @@ import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { hostTerminalId } from "../runtime/host-terminal-id.ts";
 import type { TurnHost } from "../runtime/turn-host.ts";
 import type { AcpTurn } from "./acp-turn.ts";
-import { emptyIfMissing, readHostedFile, writeHostedFile } from "./file-requests.ts";
+import { emptyIfMissing, readHostedFile, writeHostedFile, writeProjectFile } from "./file-requests.ts";
 import { handleRequest } from "./handle-request.ts";
 import type { SubagentSessions } from "./subagent-sessions.ts";
 import { type TerminalHandler, unknownTerminal } from "./terminal-handler.ts";
@@ -22,6 +22,8 @@ import { elicit, requestPermission } from "./user-requests.ts";
 export interface RequestContext {
   /** Absolute path of the workspace. */
   readonly root: string;
+  /** Whether the workspace is the folder of an editor. */
+  readonly isInPlace: boolean;
   /** ID of the agent's session; null while it is being opened. */
   readonly sessionId: string | null;
   readonly subagents: Pick<SubagentSessions, "has">;
@@ -55,7 +57,8 @@ export function connectTo(stream: Stream, context: RequestContext): ClientConnec
     .onRequest(fs.writeTextFile, ({ params, signal }) =>
       handleRequest(() => {
         const write = context.host?.files.write ?? null;
-        return writeHostedFile(write, context.root, checked(params), context.turn?.output ?? null, withdrawn(context, signal));
+        const writeFile = context.isInPlace ? writeProjectFile : writeHostedFile;
+        return writeFile(write, context.root, checked(params), context.turn?.output ?? null, withdrawn(context, signal));
       }),
     )
     .onRequest(terminal.create, ({ params }) => handleRequest(() => createTerminal(context, checked(params))))

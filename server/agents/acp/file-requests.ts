@@ -1,7 +1,7 @@
 import { type ReadTextFileRequest, type ReadTextFileResponse, RequestError, type WriteTextFileRequest } from "@agentclientprotocol/sdk";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { readWorkspaceFile, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
-import { relativeToWorkspace, resolveInside } from "../../files/workspace/workspace-path.ts";
+import { relativeToWorkspace, resolveInside, withEntry } from "../../files/workspace/workspace-path.ts";
 import { AgentError, type TurnOutput } from "../runtime/agent-runtime.ts";
 import type { TurnHost } from "../runtime/turn-host.ts";
 
@@ -92,6 +92,31 @@ export async function writeHostedFile(
   const path = await hostedPath(root, request.path);
   if (write !== null && path !== "") await write(path, request.content, withdrawn);
   await writeTextFile(root, request, output, bytes);
+}
+
+/**
+ * Answers `fs/write_text_file` if the workspace is the folder of an editor. A file that the editor has saved stays as it is, because the
+ * editor may have formatted it. See `writeHostedFile`.
+ */
+export async function writeProjectFile(
+  write: TurnHost["files"]["write"],
+  root: string,
+  request: FileWrite,
+  output: Pick<TurnOutput, "wroteFile"> | null,
+  withdrawn: AbortSignal,
+): Promise<void> {
+  const path = await hostedPath(root, request.path);
+  if (write !== null && path !== "") {
+    const before = await stampOf(root, path);
+    await write(path, request.content, withdrawn);
+    if ((await stampOf(root, path)) !== before) return output?.wroteFile(path);
+  }
+  await writeTextFile(root, request, output);
+}
+
+/** Returns a text that changes when a file is written; null if there is no file. */
+function stampOf(root: string, path: string): Promise<string | null> {
+  return withEntry(root, path, {}, async ({ facts }) => (facts ? `${facts.ino} ${facts.size} ${facts.ctimeMs}` : null));
 }
 
 /**
