@@ -13,17 +13,22 @@ export function userDataFolder(env: Env, platform: NodeJS.Platform = process.pla
   return join(home, platform === "darwin" ? "Library/Application Support" : ".local/share", "diminuendo");
 }
 
-/** Returns the environment with the URL of that gateway, if it runs and the environment names no other. */
-export function withLocalGateway(env: Env): Env {
-  if (env["DIMINUENDO_URL"]) return env;
+/** Returns the URL of that gateway; null if it does not run. */
+export function localGatewayUrl(env: Env): string | null {
   try {
     const [pid, , url] = readFileSync(join(userDataFolder(env), "process"), "utf8").split(/\s/);
     // Throws if the process has exited.
     process.kill(Number(pid), 0);
-    return url ? { ...env, DIMINUENDO_URL: url } : env;
+    return url || null;
   } catch {
-    return env;
+    return null;
   }
+}
+
+/** Returns the environment with the URL of that gateway, if it runs and the environment names no other. */
+export function withLocalGateway(env: Env): Env {
+  const url = env["DIMINUENDO_URL"] ? null : localGatewayUrl(env);
+  return url === null ? env : { ...env, DIMINUENDO_URL: url };
 }
 
 /** Returns the top folder of the git working tree that contains a folder; null if there is none. */

@@ -1,6 +1,7 @@
+import { existsSync } from "node:fs";
 import { HELP_OPTION } from "../arguments.ts";
 import { command } from "../command.ts";
-import { userDataFolder } from "../local-gateway.ts";
+import { localGatewayUrl, userDataFolder } from "../local-gateway.ts";
 import { DATA_DIR_OPTION, HOST_OPTIONS, JSON_OPTION } from "../shared-options.ts";
 
 export const COMMANDS = [
@@ -16,9 +17,12 @@ export const COMMANDS = [
     name: "restart",
     about: "restart the gateway while running turns continue",
     example: "diminuendo restart --data-dir /var/lib/diminuendo",
-    details: `Run it on the gateway's host, as the gateway's user. The gateway starts with the installed version, which may be a newer one.`,
+    details: `Run it on the gateway's host, as the gateway's user. The gateway starts with the installed version, which may be a newer one. Without DATA_DIR and ./data, it restarts the gateway that diminuendo has started in a repository.`,
     options: HOST_OPTIONS,
-    program: () => "server/app/commands/restart/main",
+    program() {
+      if (!existsSync("data/process") && localGatewayUrl(process.env) !== null) process.env["DATA_DIR"] ||= userDataFolder(process.env);
+      return "server/app/commands/restart/main";
+    },
   }),
   command({
     name: "stop",

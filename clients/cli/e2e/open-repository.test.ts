@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { mkdir, mkdtemp, readdir, realpath, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, readFile, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -16,9 +16,18 @@ test.runIf(process.platform === "linux")(
     const [project, bin] = [join(home, "my project"), join(home, "bin")];
     for (const folder of [join(project, "src"), bin]) await mkdir(folder, { recursive: true });
     await writeFile(join(bin, "gemini"), "#!/bin/sh\n", { mode: 0o755 });
+    await writeFile(join(bin, "browser"), '#!/bin/sh\necho "$1" >> ~/opened\n', { mode: 0o755 });
     await run("git", ["init", "-q", project]);
     const PATH = `${bin}:${dirname(process.execPath)}:/usr/bin:/bin`;
-    const env = { PATH, HOME: home, COMMAND, DIMINUENDO_PORT: "0", DATABASE_URL: "of the project", NODE_ENV: "production" };
+    const env = {
+      PATH,
+      HOME: home,
+      COMMAND,
+      BROWSER: "browser",
+      DIMINUENDO_PORT: "0",
+      DATABASE_URL: "of the project",
+      NODE_ENV: "production",
+    };
     const diminuendo = async (...args: string[]) => (await run(process.execPath, [COMMAND, ...args], { cwd: project, env })).stdout;
     onTestFinished(async () => {
       await diminuendo("stop");
@@ -32,10 +41,12 @@ test.runIf(process.platform === "linux")(
     expect(await diminuendo("agents")).toContain("gemini");
     expect((await readdir(project)).sort()).toEqual([".git", "src"]);
     await expect(diminuendo()).rejects.toMatchObject({ code: 2 });
+    expect(await diminuendo("restart")).toContain("has restarted");
     expect(await diminuendo("stop")).toContain("has stopped");
     const [first, second] = outputs.map((output) => /Open (\S+)/.exec(output)?.[1]);
     expect(first, outputs.join("")).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?repository=/);
     expect(second).toBe(first);
+    expect(await readFile(join(home, "opened"), "utf8")).toBe(`${first}\n${first}\n`);
   },
   120_000,
 );
