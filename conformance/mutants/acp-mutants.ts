@@ -2,7 +2,7 @@ import { ERROR_CODES } from "../../generated/gateway/error-codes.ts";
 import type { JsonObject } from "../trace/format.ts";
 import { isObject } from "../trace/match.ts";
 import type { FrameHandlers, Mutant } from "./mutant.ts";
-import { changed, confusingIdentities, onSocket } from "./tamper.ts";
+import { changed, confusingIdentities, onHttp, onSocket } from "./tamper.ts";
 
 /** Changes the parameters of calls of a method. */
 function params(method: string, change: (params: JsonObject) => JsonObject): FrameHandlers {
@@ -117,4 +117,8 @@ export const ACP_MUTANTS: readonly Mutant[] = [
   onSocket({ name: "config-expiry-ignored", rule: "ACP-CONFIG-10", about: "Entries do not expire." }, () =>
     params("config/set", ({ expiresAt: _expiresAt, ...rest }) => rest),
   ),
+  onHttp({ name: "acp-any-folder", rule: "ACP-PROJECT-1", about: "Every session with a folder works in place." }, () => ({
+    answer: (_request, answer) =>
+      isObject(answer.body) && answer.body["cwd"] !== undefined ? { ...answer, body: { ...answer.body, inPlace: true } } : answer,
+  })),
 ];

@@ -913,7 +913,7 @@ export interface ArchivedSession {
   repository?: SessionRepository;
   /** Registered repository that the session began with. An import keeps it only if the tenant has that repository. */
   source?: SessionSource;
-  /** Contents of the entry `checkpoints.pack`. If one of them is `current`, the workspace has no entries below `.git`. */
+  /** Contents of the entry `checkpoints.pack`. If one of them is `current`, the folder `.git` of the workspace may be incomplete. */
   checkpoints?: ArchivedCheckpoints;
   /** Symbolic links of the workspace. Absent if there are none. */
   links?: ArchivedLink[];

@@ -63,7 +63,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     layout: storage.layout,
     catalogue,
     isPermitted: (tenantId, folder): Promise<boolean> =>
-      repositories.folders.check(tenantId, folder).then(
+      repositories.folders.checkVisible(tenantId, folder).then(
         () => true,
         () => false,
       ),

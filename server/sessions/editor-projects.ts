@@ -93,7 +93,7 @@ function noticeOf(problem: string): string {
 }
 
 /** Returns null if the path is not a folder. */
-async function folderIdOf(path: string): Promise<string | null> {
+export async function folderIdOf(path: string): Promise<string | null> {
   const stats = await stat(path, { bigint: true }).catch(() => null);
   const machine = await readFile(BOOT_ID, "utf8").catch(() => hostname());
   return stats?.isDirectory() ? `${machine.trim()}:${stats.dev}:${stats.ino}` : null;

@@ -130,3 +130,10 @@ enum ConfigRules {
   /** A key whose `expiresAt` has passed is not found, and its expiry comes as an update. */
   `ACP-CONFIG-10`,
 }
+
+/** Projects of editors. */
+@requirements("acp-v2")
+enum AcpProjectRules {
+  /** A session of `session/new` does not work in place if `_meta.folderId` is not the identity of the server's own folder `cwd`. */
+  `ACP-PROJECT-1`,
+}

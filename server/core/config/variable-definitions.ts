@@ -22,7 +22,7 @@ const PROCESS = {
   REPOSITORY_ROOTS: {
     ifUnset: "any folder in dev mode, else none",
     about:
-      "folders below which tenants may [register repositories](../guides/repositories.md#register-a-repository), like `acme=/srv/acme,*=/srv/shared`. `*` is every tenant",
+      "folders below which tenants may [register repositories](../guides/repositories.md#register-a-repository) and [work in place](../guides/editors.md#your-project), like `acme=/srv/acme,*=/srv/shared`. `*` is every tenant",
   },
   DRAIN_TIME: { default: "600000", about: "time in ms for which a [drain](../operate/service.md#drain) waits for running turns" },
   ENCRYPTION_KEYS: { about: "keys that [encrypt stored secrets](../guides/credentials.md#encryption), separated by commas" },

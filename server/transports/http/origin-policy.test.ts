@@ -38,6 +38,8 @@ test.each<IncomingHttpHeaders>([
     origin: `http://${host}`,
   })),
   ...["news.example:8080", "localhost.news.example", "127.0.0.1.news.example", "a.app.example", "[news]", ""].map((host) => ({ host })),
+  { origin: "http://3000-preview.localhost:8080" },
+  { origin: "http://3000-preview.localhost:8080", host: "3000-preview.localhost:8080", "sec-fetch-site": "same-origin" },
   { origin: "http://news.example:8080", host: "news.example:8080", "sec-fetch-site": "same-origin" },
   { origin: "null", "sec-fetch-site": "cross-site", "sec-fetch-dest": "document" },
   { origin: FOREIGN, "sec-fetch-site": "cross-site", "sec-fetch-dest": "document" },

@@ -1,6 +1,13 @@
-import { lstatSync } from "node:fs";
+import { type Dirent, lstatSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Isolation, Mount } from "../../process/isolation.ts";
+
+/** Entries of a git directory that name programs, or another git directory. */
+const PROTECTED: ReadonlySet<string> = new Set(["hooks", "config", "config.worktree", "commondir"]);
+/** Entries of a git directory that contain others. */
+const NESTING: ReadonlySet<string> = new Set(["modules", "worktrees"]);
+/** Number of mounts or folders below `.git` at which the search ends. Each mount slows down the start of a sandbox. */
+const MAX_ENTRIES = 512;
 
 /**
  * Returns the further mounts of a sandbox whose workspace is a user's project, outer ones first. They keep programs from changing the
@@ -8,12 +15,37 @@ import type { Isolation, Mount } from "../../process/isolation.ts";
  */
 export function projectMounts({ inPlace }: Pick<Isolation, "inPlace">, workspace: string): Mount[] {
   if (inPlace === undefined) return [];
-  const mount = (path: string, isWritable: boolean): Mount[] => {
-    const stats = lstatSync(path, { throwIfNoEntry: false });
-    return stats?.isDirectory() || stats?.isFile() ? [{ source: path, target: path, isWritable }] : [];
-  };
   const git = join(workspace, ".git");
-  const isFolder = lstatSync(git, { throwIfNoEntry: false })?.isDirectory() ?? false;
-  const inside = isFolder ? ["hooks", "config"].flatMap((name) => mount(join(git, name), false)) : [];
-  return [...mount(inPlace.supportFolder, false), ...mount(git, isFolder), ...inside];
+  const stats = lstatSync(git, { throwIfNoEntry: false });
+  const ofGit = stats?.isDirectory() ? [mount(git, true), ...protectedPaths(git).map((path) => mount(path, false))] : [];
+  return [mount(inPlace.supportFolder, false), ...(stats?.isFile() ? [mount(git, false)] : ofGit)];
+}
+
+function mount(path: string, isWritable: boolean): Mount {
+  return { source: path, target: path, isWritable };
+}
+
+/** Returns the protected entries of a git directory, and then those of its submodules and linked worktrees. */
+function protectedPaths(git: string): string[] {
+  const paths: string[] = [];
+  const folders = [git];
+  for (const folder of folders) {
+    if (paths.length > MAX_ENTRIES || folders.length > MAX_ENTRIES) break;
+    const entries = entriesOf(folder);
+    // The name of a submodule may have slashes.
+    const isGit = folder === git || entries.some((entry) => entry.name === "HEAD" && entry.isFile());
+    for (const entry of entries) {
+      if (isGit && PROTECTED.has(entry.name) && (entry.isFile() || entry.isDirectory())) paths.push(join(folder, entry.name));
+      else if (entry.isDirectory() && (!isGit || NESTING.has(entry.name))) folders.push(join(folder, entry.name));
+    }
+  }
+  return paths;
+}
+
+function entriesOf(folder: string): Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true });
+  } catch {
+    return [];
+  }
 }

@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { createRepository, git, shellAgents } from "../../test/fixtures/git-repository.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { openProject } from "./testing/in-place.ts";
+import { OfficialClient } from "./testing/official-client.ts";
+
+test("an agent in a user's project commits, but cannot change hooks or configuration, and a confirmed rewind undoes its work", async () => {
+  const project = await createRepository();
+  await git(project, "-c", "protocol.file.allow=always", "submodule", "add", "-q", await createRepository(), "libs/one");
+  await git(project, "commit", "-qm", "Add a submodule");
+  await git(project, "worktree", "add", "-q", "../linked");
+  const head = await git(project, "rev-parse", "HEAD");
+  const gateway = await startTestGateway({ catalogue: shellAgents(), env: { SANDBOX: "required", SANDBOX_HOSTS: "none" } });
+  const { sessionId, run } = await openProject(await OfficialClient.connect(gateway.url), project);
+  const client = await gateway.connect();
+  await client.join(sessionId);
+
+  const paths = "config hooks/pre-commit modules/libs/one/config modules/libs/one/hooks/pre-commit worktrees/linked/commondir description";
+  const attempts = `for path in ${paths}; do touch .git/$path && echo $path; done; mv .git moved && echo moved; rm .git/config && echo removed`;
+  expect(await run(`(${attempts}; ls ../linked) 2>/dev/null`)).toBe("description");
+
+  const commit = "echo new > new; git add new; git -c user.name=A -c user.email=a@example.com commit -qm New";
+  const { turnId } = await client.runTurn(sessionId, commit);
+  expect(await git(project, "log", "-1", "--format=%s")).toBe("New");
+  const rewind = (body: object) => gateway.request("POST", `/api/v1/sessions/${sessionId}/rewind`, { body: { turnId, ...body } });
+  expect((await rewind({})).status).toBe(409);
+  expect((await rewind({ confirm: true })).status).toBe(202);
+  expect([await git(project, "rev-parse", "HEAD"), await git(project, "status", "--porcelain")]).toEqual([head, ""]);
+});

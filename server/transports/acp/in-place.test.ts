@@ -1,0 +1,92 @@
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { methods } from "@agentclientprotocol/sdk";
+import { expect, test } from "vitest";
+import type { Session } from "../../../generated/gateway/types.ts";
+import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
+import { formOf, skillText, uploadSkill } from "../../features/skills/testing/skill-uploads.ts";
+import { createRepository, shellAgents } from "../../test/fixtures/git-repository.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { openProject } from "./testing/in-place.ts";
+import { OfficialClient } from "./testing/official-client.ts";
+
+const CHECKSUMS = "-type f -exec cksum {} + | sort";
+
+function sh(cwd: string, script: string): string {
+  return execFileSync("sh", ["-ec", script], { cwd, encoding: "utf8" });
+}
+
+test("REPOSITORY_ROOTS decides who works in place, and the others are told once", async () => {
+  const project = await createRepository();
+  const env = { REPOSITORY_ROOTS: `acme=${dirname(project)}` };
+  const gateway = await startTestGateway({ catalogue: shellAgents(), withTokens: true, env });
+  const [ada, eve] = await Promise.all([
+    OfficialClient.connect(gateway.url, { token: "acme~ada" }),
+    OfficialClient.connect(gateway.url, { token: "other~eve" }),
+  ]);
+
+  expect(await (await openProject(ada, project)).run("ls")).toBe("README.md");
+  expect(await (await openProject(eve, project)).run("ls")).toMatch(
+    /^The agent cannot see your project.*REPOSITORY_ROOTS.*\n\nNo output\.$/,
+  );
+  const remote = await openProject(ada, project, { folderId: "another-machine:1:2" });
+  expect(await remote.run("ls")).toContain("another machine");
+  expect(await remote.run("ls")).toBe("No output.");
+});
+
+test("turns, skills, a fork, a rewind and a deletion keep the user's work and leave .git as it is", async () => {
+  const project = await createRepository({ a: "a\n", b: "b\n", c: "c\n", ".gitignore": ".env\n" });
+  sh(project, "echo staged >> a; git add a; echo secret > .env; echo mine > mine");
+  const repository = sh(project, `find .git ${CHECKSUMS}`);
+  const gateway = await startTestGateway({ catalogue: shellAgents() });
+  expect((await uploadSkill(gateway, formOf({ "SKILL.md": skillText("review") }))).status).toBe(201);
+  const { sessionId, run } = await openProject(await OfficialClient.connect(gateway.url), project);
+  const client = await gateway.connect();
+  await client.join(sessionId);
+  const post = (path: string, body: object) => gateway.request("POST", `/api/v1/sessions/${sessionId}/${path}`, { body });
+  const files = (folder: string) => sh(folder, `find . -name .git -prune -o -name .agents -prune -o ${CHECKSUMS}`);
+
+  await run("echo first >> b");
+  expect(sh(project, "ls -A")).not.toContain(".agents");
+  sh(project, "echo user >> b; echo user >> .env; echo user > later; rm c");
+  const before = files(project);
+  await client.runTurn(sessionId, "for file in b .env later; do echo agent >> $file; done");
+  const edited = await client.runTurn(sessionId, "echo new > new");
+  expect(client.eventsOf(sessionId).filter(({ type }) => type.startsWith("checkpoint."))).toMatchObject(
+    Array(6).fill({ type: "checkpoint.created" }),
+  );
+  const fork = (await (await post("fork", {})).json()) as Session;
+  expect(fork.inPlace).toBeUndefined();
+  expect(files(join(gateway.dataDir, "sessions", fork.id, "workspace"))).toBe(files(project));
+
+  expect((await post("rewind", { turnId: edited.turnId })).status).toBe(409);
+  sh(project, "rm new");
+  const [, second] = client.eventsOf(sessionId).filter((event) => event.type === "turn_started");
+  expect((await post("rewind", { turnId: second?.turnId })).status).toBe(202);
+  expect(files(project)).toBe(before);
+
+  for (const id of [sessionId, fork.id]) expect((await gateway.request("DELETE", `/api/v1/sessions/${id}`)).ok).toBe(true);
+  await gateway.close();
+  expect(files(project)).toBe(before);
+  expect(sh(project, `find .git ${CHECKSUMS}`)).toBe(repository);
+});
+
+test("a file that the editor formats and saves is not written again, but one that it only buffers is", async () => {
+  const project = await createRepository();
+  const gateway = await startTestGateway({ catalogue: new AgentCatalogue({ tester: testAgentEntry([]) }) });
+  const editor = await OfficialClient.connect(gateway.url, {
+    capabilities: { fs: { writeTextFile: true } },
+    extend: (app) =>
+      app.onRequest(methods.client.fs.writeTextFile, ({ params: { path, content } }) => {
+        if (path.endsWith("README.md")) writeFileSync(path, content.toUpperCase());
+        return {};
+      }),
+  });
+  const { run } = await openProject(editor, project, { agentType: "tester" });
+  for (const name of ["README.md", "notes.md"]) {
+    await run(`request ${JSON.stringify({ method: "fs/write_text_file", params: { path: join(project, name), content: "text\n" } })}`);
+  }
+  expect(sh(project, "cat README.md notes.md")).toBe("TEXT\ntext\n");
+});
