@@ -11,6 +11,7 @@ import { connectionOf } from "./logins.ts";
 import { readMcpConfig } from "./mcp-config.ts";
 import { type ChatOptions, readOptions } from "./options.ts";
 import { styleOf } from "./output.ts";
+import { readSource } from "./source.ts";
 import { Terminal } from "./terminal.ts";
 
 const EXIT_FAILURE = 1;
@@ -66,6 +67,7 @@ async function enter(client: DiminuendoClient, options: ChatOptions): Promise<Jo
     agentType: agentType ?? (await defaultAgent(clientsOf(options).rest)),
     ...(name === null ? {} : { name }),
     ...(repository === null ? {} : { repository }),
+    ...(await readSource(clientsOf(options).rest, options.source ?? {})),
     ...(settings === undefined ? {} : { settings }),
     ...readMcpConfig(options.mcpConfig),
   });

@@ -5,7 +5,8 @@ import type { OptionValues } from "./command-line.ts";
 import { defaultAgent } from "./default-agent.ts";
 import { readMcpConfig } from "./mcp-config.ts";
 import { readRepository } from "./repository.ts";
-import { MCP_CONFIG_OPTION, REPOSITORY_OPTION } from "./shared-options.ts";
+import { MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "./shared-options.ts";
+import { readSource } from "./source.ts";
 
 /** Options that describe a new session. */
 export const NEW_SESSION_OPTIONS = {
@@ -16,6 +17,7 @@ export const NEW_SESSION_OPTIONS = {
   },
   name: { type: "string", value: "NAME", about: "name of the new session" },
   project: { type: "string", value: "ID", about: "project of the new session, whose agent, settings and repository are the defaults" },
+  ...SOURCE_OPTIONS,
   repository: REPOSITORY_OPTION,
   ...SETTING_OPTIONS,
   ...MCP_CONFIG_OPTION,
@@ -30,6 +32,7 @@ export async function newSession(rest: RestClient, options: OptionValues<typeof 
     ...(name === undefined ? {} : { name }),
     ...(projectId === undefined ? {} : { projectId }),
     ...(repository === undefined ? {} : { repository: readRepository(repository) }),
+    ...(await readSource(rest, options)),
     agentType: options.agent ?? (await defaultAgent(rest, projectId)),
   };
 }

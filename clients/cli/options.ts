@@ -3,6 +3,7 @@ import { readSettings } from "./agent-settings.ts";
 import { gatewayOf, parseArguments, UsageError } from "./arguments.ts";
 import { CHAT_OPTIONS } from "./commands/chat.ts";
 import { readRepository } from "./repository.ts";
+import { checkSource, type SourceValues } from "./source.ts";
 
 /** Options of the terminal client. */
 export interface ChatOptions {
@@ -15,6 +16,8 @@ export interface ChatOptions {
   name: string | null;
   /** Repository of a new session; null for none. */
   repository: RepositoryReference | null;
+  /** Registered repository of a new session; absent for none. */
+  source?: SourceValues;
   /** Mode and options to give the agent; absent for none. */
   settings?: SettingValues;
   /** Path of the file with the MCP servers of a new session. */
@@ -36,7 +39,13 @@ export function readOptions(args: readonly string[], env: Readonly<Record<string
   if (values.session !== undefined && values["mcp-config"] !== undefined) {
     throw new UsageError("--mcp-config applies only to new sessions. Use: diminuendo mcp add");
   }
+  const { source, uncommitted } = values;
+  checkSource(values);
+  if (values.session !== undefined && source !== undefined) {
+    throw new UsageError("--source and --uncommitted apply only to new sessions. Omit them with --session.");
+  }
   return {
+    ...(source !== undefined && { source: { source, uncommitted } }),
     ...gatewayOf(values, env),
     sessionId: values.session ?? null,
     agentType: values.agent ?? null,

@@ -18,6 +18,15 @@ export const REPOSITORY_OPTION = {
   about: "repository of GitHub that the new session begins with, optionally with a branch or tag",
 } as const;
 
+export const SOURCE_OPTIONS = {
+  source: {
+    type: "string",
+    value: "REPOSITORY[@REF]",
+    about: "registered repository to begin with, by name, ID or folder, optionally with a branch or tag",
+  },
+  uncommitted: { type: "boolean", about: "with --source: also copy the uncommitted files of the folder" },
+} as const satisfies Options;
+
 export const MCP_CONFIG_OPTION = {
   "mcp-config": { type: "string", value: "FILE", about: "JSON file with the mcpServers of the new session, such as .mcp.json" },
 } as const satisfies Options;

@@ -103,6 +103,14 @@ export const LIMITS = {
   cloneTimeout: 300000,
   /** Maximum size of a cloned repository with its history. In bytes. */
   cloneBytes: 2147483648,
+  /** Time for the set-up command of a repository. In ms. */
+  setupTimeout: 1800000,
+  /** Maximum length of the output of a set-up command. Of a longer one, the start and the end are kept. In characters. */
+  setupOutput: 262144,
+  /** Maximum number of files that `copyFiles` gives to a clone. In files. */
+  copiedFiles: 1000,
+  /** Maximum total size of the files that `copyFiles` gives to a clone. In bytes. */
+  copiedBytes: 104857600,
   /** Maximum size of a file that a checkpoint stores, unless the file is staged or committed. In bytes. */
   checkpointFileBytes: 104857600,
   /** Maximum size of the new content of a checkpoint, compressed. In bytes. */

@@ -273,6 +273,7 @@ import type {
   SkillFile,
   SkillPage,
   SkippedPath,
+  SourceReference,
   SpendingLimit,
   SpendingLimits,
   StateSnapshot,
@@ -839,6 +840,7 @@ export function serializeProject(value: Project): string {
   let json = "{\"id\":\"" + value.id + "\",\"name\":" + JSON.stringify(value.name) + ",\"description\":" + JSON.stringify(value.description) + ",\"metadata\":" + (JSON.stringify(value.metadata) ?? "null") + ",\"createdAt\":\"" + value.createdAt + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"updatedAt\":\"" + value.updatedAt + "\"";
   if (value.agentType !== undefined) json += ",\"agentType\":" + JSON.stringify(value.agentType);
   if (value.repository !== undefined) json += ",\"repository\":" + serializeRepositoryReference(value.repository);
+  if (value.source !== undefined) json += ",\"source\":" + serializeSourceReference(value.source);
   if (value.settings !== undefined) json += ",\"settings\":" + serializeSettingValues(value.settings);
   return json + "}";
 }
@@ -1575,6 +1577,13 @@ export function serializeQuietHours(value: QuietHours): string {
 export function serializeRepositoryReference(value: RepositoryReference): string {
   let json = "{\"owner\":" + JSON.stringify(value.owner) + ",\"name\":" + JSON.stringify(value.name);
   if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
+  return json + "}";
+}
+
+export function serializeSourceReference(value: SourceReference): string {
+  let json = "{\"repositoryId\":\"" + value.repositoryId + "\"";
+  if (value.ref !== undefined) json += ",\"ref\":" + JSON.stringify(value.ref);
+  if (value.includeUncommitted !== undefined) json += ",\"includeUncommitted\":" + value.includeUncommitted;
   return json + "}";
 }
 

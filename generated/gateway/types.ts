@@ -4447,6 +4447,8 @@ export interface NewProject {
   agentType?: AgentType;
   /** Repository of new sessions, unless they name another one. */
   repository?: RepositoryReference;
+  /** Registered repository of new sessions, unless they name another one. Excludes `repository`. */
+  source?: SourceReference;
   /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. */
   settings?: SettingValues;
 }
@@ -4954,6 +4956,8 @@ export interface Project {
   agentType?: AgentType;
   /** Repository of new sessions, unless they name another one. */
   repository?: RepositoryReference;
+  /** Registered repository of new sessions, unless they name another one. A project has this or `repository`. */
+  source?: SourceReference;
   /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. */
   settings?: SettingValues;
   /** Creation time. */
@@ -4989,6 +4993,8 @@ export interface ProjectPatch {
   agentType?: AgentType | null;
   /** New repository of new sessions; null for none. */
   repository?: RepositoryReference | null;
+  /** New registered repository of new sessions; null for none. Setting this or `repository` removes the other one. */
+  source?: SourceReference | null;
   /** New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole. */
   settings?: SettingValues | null;
 }

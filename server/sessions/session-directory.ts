@@ -193,7 +193,7 @@ export class SessionDirectory {
   ): Promise<SessionRuntime> {
     const { storage, owners, now } = this.#options;
     await this.openTenant(tenantId);
-    const record = newRecord(randomUUID(), session, now());
+    const record = newRecord(session.id ?? randomUUID(), session, now());
     const insert = () => storage.transact({ kind: "registry", tenantId }, [insertSession(record), ...also(record)]);
     if (owners === undefined) return insert().then(() => complete(record));
     return this.#memory.change(tenantId, record.id, () => owners.create(tenantId, record.id, insert).then(() => complete(record)));

@@ -52,7 +52,7 @@ export interface SessionRecord {
 
 /** Properties given when a session is created. */
 export type NewSession = Pick<SessionRecord, "agentType" | "name" | "projectId" | "metadata" | "cwd" | "createdBy"> &
-  Partial<Pick<SessionRecord, "repository" | "source" | "credentialScope" | "inPlaceFolder">>;
+  Partial<Pick<SessionRecord, "id" | "repository" | "source" | "credentialScope" | "inPlaceFolder">>;
 
 /** Properties of a session that follow from the state of its repository. */
 export type GitFields = Partial<Pick<SessionRecord, "repository" | "source" | "changes" | "pullRequest">>;

@@ -1,9 +1,18 @@
-import type { AgentType, RepositoryReference, SessionRepository, SettingValues } from "../../generated/gateway/types.ts";
+import type {
+  AgentType,
+  RepositoryReference,
+  SessionRepository,
+  SessionSource,
+  SettingValues,
+  SourceReference,
+} from "../../generated/gateway/types.ts";
+import { invalidField } from "../core/request/gateway-error.ts";
 
 /** Defaults of a project for its new sessions. */
 export interface SessionDefaults {
   readonly agentType?: AgentType;
   readonly repository?: RepositoryReference;
+  readonly source?: SourceReference;
   readonly settings?: SettingValues;
 }
 
@@ -15,8 +24,36 @@ export interface SessionRepositories {
    * @throws GatewayError NOT_FOUND, INTEGRATION_NOT_CONNECTED, INTEGRATION_REFUSED, INTEGRATION_UNAVAILABLE
    */
   find(tenantId: string, reference: RepositoryReference): Promise<SessionRepository>;
+  /**
+   * Finds a registered repository, and the branch or tag to begin from.
+   *
+   * @param branch the session's own branch
+   * @throws GatewayError NOT_FOUND, FORBIDDEN, INVALID_MESSAGE, INVALID_STATE
+   */
+  findSource(tenantId: string, reference: SourceReference, branch: string): Promise<SessionSource>;
+  /** Stores the uncommitted files of a folder for the clone of a new session. @throws GatewayError INVALID_STATE */
+  keepUncommitted(tenantId: string, sessionId: string, source: SessionSource): Promise<void>;
   /** Clones the repository of a new session in the background. */
   begin(tenantId: string, sessionId: string): void;
   /** Stops cloning, and ends the session's access to its repository. Resolves when nothing writes to its folder any more. */
   end(sessionId: string): Promise<void>;
+}
+
+/** The two ways to name a repository. Null stands for none. */
+export interface RepositoryChoice {
+  readonly repository?: RepositoryReference | null | undefined;
+  readonly source?: SourceReference | null | undefined;
+}
+
+/** @throws GatewayError INVALID_MESSAGE if both are given */
+export function checkRepositoryChoice({ repository, source }: RepositoryChoice): void {
+  if (repository == null || source == null) return;
+  throw invalidField("/source", "must not be combined with repository", "Give either source or repository, not both.");
+}
+
+/** Returns the repository of a new session. Either field of the request replaces both of the project. @throws GatewayError INVALID_MESSAGE */
+export function chosenRepository(given: RepositoryChoice, defaults: SessionDefaults): RepositoryChoice {
+  checkRepositoryChoice(given);
+  if (given.repository !== undefined || given.source !== undefined) return given;
+  return defaults.source === undefined ? defaults : { source: defaults.source };
 }

@@ -332,8 +332,8 @@ export class SessionRuntime {
    * Records that another program than the agent has placed, changed or removed files in a folder of the workspace (`""` for the whole), so
    * that no turn reports them as its own changes.
    */
-  filesPlaced(folder: string): Promise<void> {
-    return this.#options.driver.files.captureBaseline(folder);
+  filesPlaced(folder: string, stop?: AbortSignal): Promise<void> {
+    return this.#options.driver.files.captureBaseline(folder, stop);
   }
 
   /** Restores files of the workspace. See `FileVersions`. */

@@ -1,4 +1,4 @@
-import type { SessionRepository, SessionStatus } from "../../generated/gateway/types.ts";
+import type { SessionStatus } from "../../generated/gateway/types.ts";
 import { type Columns, flag, fromRows, group, json, type Row, toSql } from "../core/storage/columns.ts";
 import { CONTAINS_WORDS, foldText } from "../core/storage/fold-text.ts";
 import type { OpenDatabase } from "../core/storage/open-database.ts";
@@ -141,10 +141,12 @@ export async function liveSessions(storage: Reader, tenantId: string) {
 
 /** Lists the sessions whose repositories are being cloned, and those with a repository and one of some statuses. */
 export async function sessionsUsingRepository(storage: Reader, tenantId: string, statuses: Iterable<SessionStatus>) {
-  const sql = `SELECT id, repository FROM sessions
-    WHERE repository ->> 'state' = 'cloning' OR (repository IS NOT NULL AND status IN (SELECT value FROM json_each(?)))`;
+  const sql = `SELECT id, repository, source FROM sessions
+    WHERE repository ->> 'state' = 'cloning' OR source ->> 'state' = 'cloning'
+      OR ((repository IS NOT NULL OR source IS NOT NULL) AND status IN (SELECT value FROM json_each(?)))`;
   const rows = await query(storage, tenantId, sql, [JSON.stringify([...statuses])]);
-  return fromRows<{ id: string; repository: SessionRepository }>({ id: "id", repository: json("repository") }, rows);
+  const { id, repository, source } = RECORD;
+  return fromRows<Pick<SessionRecord, "id" | "repository" | "source">>({ id, repository, source }, rows);
 }
 
 /** Returns one session's `source` and `repository` for each repository that sessions have begun with. */

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import type {
   ArchiveSessionReceived,
   CreateSessionReceived,
@@ -32,6 +33,8 @@ import type { ActivityFeed } from "./activity/activity-feed.ts";
 import type { CopyRemover } from "./agent/copy-remover.ts";
 import { changeEntry, creationEntry } from "./audited-session.ts";
 import type { InitialScope } from "./credential-scope.ts";
+import { DEFAULT_NAME } from "./default-name.ts";
+import { sessionBranch } from "./git/session-branch.ts";
 import { readFirstPrompt } from "./history/history.ts";
 import { upToDateQuery } from "./history/session-query.ts";
 import { initialSettingsEvents } from "./initial-settings.ts";
@@ -43,7 +46,7 @@ import type { SessionDirectory } from "./session-directory.ts";
 import { committedSession, type SessionList } from "./session-list.ts";
 import { sessionNotFound } from "./session-not-found.ts";
 import { applyChange, type NewSession, type SessionChange, type SessionRecord, toSession } from "./session-record.ts";
-import type { SessionDefaults, SessionRepositories } from "./session-repositories.ts";
+import { chosenRepository, type SessionDefaults, type SessionRepositories } from "./session-repositories.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { readSession, replaceName, updateSession } from "./session-store.ts";
 import { titleOf } from "./session-title.ts";
@@ -114,23 +117,31 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const agentType = given.agentType ?? defaults.agentType;
     if (agentType === undefined) throw invalidField("/agentType", "is required");
     catalogue.check(agentType);
-    const reference = given.repository === undefined ? defaults.repository : given.repository;
-    const repository = reference == null ? null : await repositories.find(tenantId, reference);
+    const id = randomUUID();
+    const wanted = chosenRepository(given, defaults);
+    const repository = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);
+    const branch = sessionBranch(name === DEFAULT_NAME ? "" : name, id);
+    const source = wanted.source == null ? null : await repositories.findSource(tenantId, wanted.source, branch);
     const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given.mcpServers);
-    const about = { name, projectId: projectId ?? null, metadata: metadata ?? {}, cwd: null, ...editor };
+    const about = { id, source, name, projectId: projectId ?? null, metadata: metadata ?? {}, cwd: null, ...editor };
     const session = { agentType, repository, ...about, createdBy: userId, credentialScope: await this.#options.scopeOf(call, agentType) };
     const withServers: AlsoStore = (record) => [...storeServers(record.id), ...also(record)];
     const runtime = await this.#create(call, session, initialSettingsEvents({ agentType, settings, userId }, defaults), withServers);
     return { session: await this.announceCreation(call, runtime) };
   }
 
-  /** Creates a session together with the first events of its log, so that a crash cannot leave it without them. */
+  /** Creates a session together with the first events of its log and its uncommitted files, so that a crash cannot leave it without them. */
   #create(call: SessionCall, session: NewSession, events: readonly DurableEventBody[], also: AlsoStore): Promise<SessionRuntime> {
-    const { sessions, storage } = this.#options;
+    const { sessions, storage, repositories } = this.#options;
     const { tenantId } = call.membership;
     const audit: AlsoStore = (record) => [creationEntry(call.origin, record)];
-    if (events.length === 0) return sessions.create(tenantId, session, (record) => [...audit(record), ...also(record)]);
+    const { source } = session;
+    if (events.length === 0 && !source?.includeUncommitted) {
+      return sessions.create(tenantId, session, (record) => [...audit(record), ...also(record)]);
+    }
     const fill = async (record: SessionRecord, log: SessionLog) => {
+      if (source?.includeUncommitted) await repositories.keepUncommitted(tenantId, record.id, source);
+      if (events.length === 0) return null;
       for (const event of events) record.updatedAt = log.append(event).ts;
       record.lastSeq = log.lastSeq;
       await log.whenPersisted();
@@ -142,8 +153,8 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
 
   /** Announces a new session to the other connections of the tenant, and begins to clone its repository. */
   async announceCreation(call: SessionCall, session: SessionRuntime): Promise<Session> {
-    const { id, repository } = session.record;
-    if (repository !== null) this.#options.repositories.begin(call.membership.tenantId, id);
+    const { id, repository, source } = session.record;
+    if (repository !== null || source !== null) this.#options.repositories.begin(call.membership.tenantId, id);
     return (await this.#announced(call, serializeSessionCreated, toSession(session.record))).session;
   }
 

@@ -155,6 +155,18 @@ enum Limit {
   /** Maximum size of a cloned repository with its history. */
   @unit("bytes") cloneBytes: 2147483648,
 
+  /** Time for the set-up command of a repository. */
+  @unit("ms") setupTimeout: 1800000,
+
+  /** Maximum length of the output of a set-up command. Of a longer one, the start and the end are kept. */
+  @unit("characters") setupOutput: 262144,
+
+  /** Maximum number of files that `copyFiles` gives to a clone. */
+  @unit("files") copiedFiles: 1000,
+
+  /** Maximum total size of the files that `copyFiles` gives to a clone. */
+  @unit("bytes") copiedBytes: 104857600,
+
   /** Maximum size of a file that a checkpoint stores, unless the file is staged or committed. */
   @unit("bytes") checkpointFileBytes: 104857600,
 

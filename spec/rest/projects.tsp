@@ -28,6 +28,9 @@ model Project {
   /** Repository of new sessions, unless they name another one. */
   repository?: RepositoryReference;
 
+  /** Registered repository of new sessions, unless they name another one. A project has this or `repository`. */
+  source?: SourceReference;
+
   /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. */
   settings?: SettingValues;
 
@@ -62,6 +65,9 @@ model NewProject {
   /** Repository of new sessions, unless they name another one. */
   repository?: RepositoryReference;
 
+  /** Registered repository of new sessions, unless they name another one. Excludes `repository`. */
+  source?: SourceReference;
+
   /** Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names. */
   @maxJsonBytes(32768)
   settings?: SettingValues;
@@ -84,6 +90,9 @@ model ProjectPatch {
 
   /** New repository of new sessions; null for none. */
   repository?: RepositoryReference | null;
+
+  /** New registered repository of new sessions; null for none. Setting this or `repository` removes the other one. */
+  source?: SourceReference | null;
 
   /** New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole. */
   @maxJsonBytes(32768)

@@ -1,7 +1,7 @@
 import { SETTING_OPTIONS } from "../agent-settings.ts";
 import { GATEWAY_OPTIONS, HELP_OPTION, type Options } from "../arguments.ts";
 import { command } from "../command.ts";
-import { MCP_CONFIG_OPTION, REPOSITORY_OPTION } from "../shared-options.ts";
+import { MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "../shared-options.ts";
 
 export const CHAT_OPTIONS = {
   ...GATEWAY_OPTIONS,
@@ -12,6 +12,7 @@ export const CHAT_OPTIONS = {
     about: "agent of the new session, as listed by diminuendo agents (default: that of the gateway)",
   },
   name: { type: "string", value: "NAME", about: "name of the new session" },
+  ...SOURCE_OPTIONS,
   repository: REPOSITORY_OPTION,
   ...SETTING_OPTIONS,
   ...MCP_CONFIG_OPTION,

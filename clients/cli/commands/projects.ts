@@ -5,7 +5,8 @@ import { command } from "../command.ts";
 import { listing } from "../output.ts";
 import { readRepository } from "../repository.ts";
 import { valuesTable } from "../settings-table.ts";
-import { COMMON, REPOSITORY_OPTION } from "../shared-options.ts";
+import { COMMON, REPOSITORY_OPTION, SOURCE_OPTIONS } from "../shared-options.ts";
+import { readSource } from "../source.ts";
 import { oneLine } from "../style.ts";
 
 const NAME_LENGTH = 80;
@@ -30,6 +31,7 @@ export const COMMANDS = [
     options: {
       description: { type: "string", value: "TEXT", about: "purpose of the project" },
       agent: { type: "string", value: "TYPE", about: "agent of the project's new sessions (default: that of the gateway)" },
+      ...SOURCE_OPTIONS,
       repository: { ...REPOSITORY_OPTION, about: "repository of GitHub that these sessions begin with, optionally with a branch or tag" },
       ...SETTING_OPTIONS,
       ...COMMON,
@@ -43,6 +45,7 @@ export const COMMANDS = [
           ...(description === undefined ? {} : { description }),
           ...(agentType === undefined ? {} : { agentType }),
           ...(repository === undefined ? {} : { repository: readRepository(repository) }),
+          ...(await readSource(rest, options)),
           ...readSettings(options),
         },
       });
@@ -69,8 +72,8 @@ export const COMMANDS = [
   }),
 ];
 
-function rowOf({ id, agentType = "-", name, repository }: Project): string[] {
-  const source =
-    repository === undefined ? "-" : `${repository.owner}/${repository.name}${repository.ref === undefined ? "" : `@${repository.ref}`}`;
-  return [id, agentType, oneLine(name, NAME_LENGTH), oneLine(source, NAME_LENGTH)];
+function rowOf({ id, agentType = "-", name, repository, source }: Project): string[] {
+  const place = source?.repositoryId ?? (repository && `${repository.owner}/${repository.name}`) ?? "-";
+  const ref = (source ?? repository)?.ref;
+  return [id, agentType, oneLine(name, NAME_LENGTH), oneLine(ref === undefined ? place : `${place}@${ref}`, NAME_LENGTH)];
 }

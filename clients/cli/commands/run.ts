@@ -37,6 +37,9 @@ export const COMMANDS = [
       ) {
         throw new UsageError("--agent, --name, --project and --repository apply only to new sessions. Omit them with --session.");
       }
+      if (sessionId !== undefined && (options.source !== undefined || options.uncommitted)) {
+        throw new UsageError("--source and --uncommitted apply only to new sessions. Omit them with --session.");
+      }
       const { settings } = readSettings(options);
       if (sessionId !== undefined && options["mcp-config"] !== undefined) {
         throw new UsageError("--mcp-config applies only to new sessions. Use: diminuendo mcp add");

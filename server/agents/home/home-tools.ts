@@ -23,6 +23,7 @@ const TOOL_SETTINGS = [
   ...[".docker", ".config/containers", ".local/share/containers", ".kube", ".aws", ".azure", ".config/gcloud"],
 ];
 
+const DEFAULT_AUTHOR = { name: "Diminuendo", email: "agent@diminuendo.invalid" };
 /** Maximum time for which git may read its settings, in ms. */
 const GIT_MS = 5_000;
 
@@ -61,12 +62,13 @@ export async function linkInHome(home: string, path: string, target: string): Pr
   });
 }
 
-/** Returns the name and the email address in the global settings of git; nothing if git or the settings are missing. */
+/** Returns the name and the email address in the global settings of git, or defaults without which git does not commit. */
 async function gitAuthor(gateway: Readonly<NodeJS.ProcessEnv>): Promise<string[][]> {
   const args = ["config", "--global", "--includes", "--null", "--get-regexp", String.raw`^user\.(name|email)$`];
   const options = { cwd: "/", env: minimalEnvironment(gateway, ["XDG_CONFIG_HOME"]), timeout: GIT_MS };
   const { stdout } = await promisify(execFile)("git", args, options).catch(() => ({ stdout: "" }));
-  return [...stdout.matchAll(/user\.(name|email)\n([^\0]*)\0/g)].map((match) => match.slice(1));
+  const found = [...stdout.matchAll(/user\.(name|email)\n([^\0]*)\0/g)].map((match) => match.slice(1));
+  return Object.entries({ ...DEFAULT_AUTHOR, ...Object.fromEntries(found) });
 }
 
 function section(name: string, settings: readonly (readonly string[])[]): string {

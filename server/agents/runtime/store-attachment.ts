@@ -1,4 +1,5 @@
 import type { InlineAttachment } from "../../../generated/gateway/types.ts";
+import { excludeFiles } from "../../files/workspace/git-exclusions.ts";
 import { copyToWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import type { LocalAttachment, TurnOutput } from "./agent-runtime.ts";
 
@@ -22,6 +23,8 @@ export async function storeAttachment(
   output: Pick<TurnOutput, "wroteFile"> | null,
 ): Promise<{ path: string; size: number }> {
   const path = await freePath(root, fileName(attachment.name));
+  // The agent may have made the list unwritable.
+  await excludeFiles(root, [path]).catch(() => undefined);
   let size: number;
   if ("data" in attachment) {
     const bytes = Buffer.from(attachment.data, "base64");

@@ -187,6 +187,16 @@ export class Layout {
     return join(this.session(sessionId), "pending-setup");
   }
 
+  /** Folder with the uncommitted files of a user's folder, until the session's clone has them. */
+  uncommitted(sessionId: string): string {
+    return join(this.session(sessionId), "uncommitted");
+  }
+
+  /** State of the set-up command of a session. */
+  setupRecord(sessionId: string): string {
+    return join(this.session(sessionId), "setup.json");
+  }
+
   /** Private home folder of the agent. */
   home(sessionId: string): string {
     return join(this.session(sessionId), "home");

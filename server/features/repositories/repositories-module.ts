@@ -1,11 +1,13 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { found } from "../../core/request/resource.ts";
-import { isResponsible } from "../../core/util/responsible.ts";
 import { createChanges } from "../../sessions/changes/create-changes.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
+import type { SessionRepositories } from "../../sessions/session-repositories.ts";
 import { CheckoutsOperations } from "../integrations/github/checkouts-operations.ts";
+import { findRepository } from "../integrations/github/find-repository.ts";
 import { GithubRepositories } from "../integrations/github/github-repositories.ts";
 import type { Integrations } from "../integrations/integrations-module.ts";
+import { createClones } from "./clones/create-clones.ts";
 import { baseOrigins } from "./deliveries/base-origins.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
@@ -23,15 +25,16 @@ export function repositoriesModule(
   integrations: Integrations,
   credential: OriginsOptions["credential"],
 ) {
-  const { storage, gateways, config, log, now } = context;
-  const { directory, owners, provisions, git } = parts;
+  const { storage, config, now } = context;
+  const { directory, git } = parts;
   const { store, folders, origins, branches, remotes, mirrors, removal } = createOriginParts(context, parts, integrations, credential);
   const changes = createChanges(context, parts.git, baseOrigins(origins, mirrors));
   const registration = new Registration(folders, config.integrationNetworks);
   const hasCredential = async (tenantId: string, name: string) => (await credential(tenantId, name)) !== null;
 
   const recordOf = async (tenantId: string, sessionId: string) => (await directory.find(tenantId, sessionId)).record;
-  const continueOnOwner = owners.define("session.clone", ({ record }, { tenantId }): void => repositories.continueClone(tenantId, record));
+  const findAtGithub = findRepository.bind(null, integrations.github);
+  const clones = createClones(context, parts, { origins, mirrors, remotes, findAtGithub });
   const repositories = new GithubRepositories({
     github: integrations.github,
     remotes,
@@ -40,23 +43,11 @@ export function repositoriesModule(
     sandboxes: git.sandboxes,
     storage,
     recordOf,
-    changed: (tenantId, sessionId, repository) => git.setFields(tenantId, sessionId, { repository }),
-    log,
-    ...(gateways.isCluster && { continueOnOwner }),
   });
-  // Another gateway would begin a second clone in the same folder.
-  directory.keepWhile((sessionId) => repositories.isCloning(sessionId));
-  gateways.onGone(() => {
-    const resumeAll = async () => {
-      for (const tenantId of await directory.tenants()) if (isResponsible(gateways, tenantId)) await repositories.resume(tenantId);
-    };
-    resumeAll().catch((error: unknown) => log.warn({ error }, "continuing with repositories failed"));
-  });
-  provisions.add((starting) => repositories.provide(starting));
 
   return {
     folders,
-    repositories,
+    repositories: clones.service,
     operations: {
       repositories: new RepositoriesOperations({ store, registration, origins, mirrors, removal, hasCredential, now }),
       folders: new FoldersOperations(folders),
@@ -70,13 +61,14 @@ export function repositoriesModule(
       for (const tenantId of tenantIds) await removal.removeUnused(tenantId);
     },
     async stop() {
-      await repositories.close();
+      await clones.stop();
+      await remotes.close();
       await Promise.all([changes.stop(), mirrors.close()]);
     },
-    startTenant: (tenantId) => repositories.resume(tenantId),
+    startTenant: clones.startTenant,
     async closeTenant(tenantId) {
-      await Promise.all((await directory.ofTenant(tenantId)).map(({ record }) => repositories.end(record.id)));
+      await clones.closeTenant(tenantId);
       await mirrors.stop((origin) => origin.tenantId === tenantId);
     },
-  } satisfies Module & { folders: FolderAccess; repositories: GithubRepositories };
+  } satisfies Module & { folders: FolderAccess; repositories: SessionRepositories };
 }

@@ -19,7 +19,7 @@ export interface Settings {
   readonly configStore: ConfigStore;
   readonly configuration: ConfigurationService;
   /** Returns the defaults of a project for its sessions. @throws GatewayError CONFIG_UNAVAILABLE */
-  readonly defaultsOf: (tenantId: string, projectId: string) => Promise<Pick<Project, "agentType" | "repository" | "settings">>;
+  readonly defaultsOf: (tenantId: string, projectId: string) => Promise<Pick<Project, "agentType" | "repository" | "source" | "settings">>;
   readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
   readonly hasProject: (tenantId: string, projectId: string) => Promise<boolean>;
 }

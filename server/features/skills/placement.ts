@@ -1,14 +1,13 @@
 import { createHash } from "node:crypto";
 import { dirname } from "node:path";
-import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
+import { excludeSkills } from "../../files/workspace/git-exclusions.ts";
 import { type PlacedSkill, readPlacedSkills, writePlacedSkills } from "../../files/workspace/placed-skills.ts";
 import { hashOf as hashOfFile, openContent } from "../../files/workspace/version-blobs.ts";
-import { removeFromWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
-import { openInside, resolveInside, withFolder } from "../../files/workspace/workspace-path.ts";
+import { removeFromWorkspace, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { resolveInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { readPacked } from "./archive.ts";
-import { withExclusions } from "./git-exclusions.ts";
 import { SKILL_FILE } from "./skill-file.ts";
 import type { SkillRecord } from "./skill-store.ts";
 
@@ -20,8 +19,6 @@ export interface PlacementOptions {
   readonly folder: string;
   readonly log: Logger;
 }
-
-const EXCLUDE = ".git/info/exclude";
 
 /**
  * Makes a workspace contain exactly the given skills, beside those of its repository and of its users, which stay unchanged. A placed
@@ -53,7 +50,7 @@ export async function placeSkills(skills: readonly SkillRecord[], options: Place
   }
   const placed = [...kept, ...added];
   await writePlacedSkills(layout, sessionId, placed);
-  await excludeFromGit(
+  await excludeSkills(
     workspace,
     placed.map((skill) => skill.folder),
   );
@@ -107,19 +104,6 @@ async function realFolder(workspace: string, folder: string): Promise<string> {
   const real = await withFolder(workspace, folder, { createsFolders: true }, async (_folder, path) => path);
   if (real === null) throw new Error("The folder for skills was removed while it was created.");
   return real;
-}
-
-async function excludeFromGit(workspace: string, folders: readonly string[]): Promise<void> {
-  if (!(await statWorkspaceEntry(workspace, ".git"))?.isDirectory()) return;
-  const file = await openInside(workspace, EXCLUDE);
-  if (file !== null && file.size > LIMITS.fileBytes) return file.close();
-  // Keep the bytes of the other lines, whatever their encoding is.
-  const text = (await file?.read(LIMITS.fileBytes))?.toString("latin1") ?? "";
-  const changed = withExclusions(
-    text,
-    folders.map((folder) => Buffer.from(folder).toString("latin1")),
-  );
-  if (changed !== text) await writeWorkspaceFile(workspace, EXCLUDE, Buffer.from(changed, "latin1"));
 }
 
 /** Returns the hash of a file of the workspace; null if it does not exist. */

@@ -321,8 +321,8 @@ export class AgentDriver {
   async #start(starting: AbortController): Promise<AgentInstance> {
     const startMs = this.#options.agent.startMs ?? LIMITS.agentStartTimeout;
     const abort = () => starting.abort();
-    // The time for a repository does not count against the agent.
-    let stopWaiting = startTimeout(LIMITS.cloneTimeout + startMs, abort);
+    // The time for a repository and its set-up does not count against the agent.
+    let stopWaiting = startTimeout(LIMITS.cloneTimeout + LIMITS.setupTimeout + startMs, abort);
     const late = () => new AgentError({ code: "AGENT_UNAVAILABLE", message: "The agent did not start in time." });
     try {
       const environment = await this.#options.prepareWorkspace(starting.signal);

@@ -30,16 +30,22 @@ export type ProvisionSource = (starting: StartingSession, earlier: AgentProvisio
 /** Collects what the parts of the product give to an agent when it starts. */
 export class Provisions {
   readonly #sources: ProvisionSource[] = [];
+  readonly #last: ProvisionSource[] = [];
 
   /** Adds a source. Sources run one after the other, in this order: later ones see what earlier ones did in the workspace. */
   add(source: ProvisionSource): void {
     this.#sources.push(source);
   }
 
+  /** Adds a source that follows all those of `add`. */
+  addLast(source: ProvisionSource): void {
+    this.#last.push(source);
+  }
+
   /** @throws AgentError */
   async collect(starting: StartingSession): Promise<AgentProvisions> {
     let all = NO_PROVISIONS;
-    for (const source of this.#sources) all = merged(all, await source(starting, all));
+    for (const source of [...this.#sources, ...this.#last]) all = merged(all, await source(starting, all));
     return all;
   }
 }

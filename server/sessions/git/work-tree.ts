@@ -2,7 +2,7 @@ import { lstat } from "node:fs/promises";
 import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SkippedPath } from "../../../generated/gateway/types.ts";
-import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
+import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { Git } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
@@ -13,6 +13,8 @@ import type { GitPlace } from "./git-sandboxes.ts";
 export const OWN_GIT = "git";
 /** Maximum size of a file of `.git` that is copied. */
 export const MAX_COPIED_BYTES = 512 * 1024 * 1024;
+/** File by which the gateway records that it has set up Git LFS in a clone. */
+export const LARGE_FILES_MARK = ".git/lfs/diminuendo";
 const CONFIG = `[core]
 	repositoryformatversion = 0
 	excludesFile = /dev/null
@@ -29,7 +31,7 @@ export async function openWorkTree({ sandbox, workspace, scratch }: GitPlace): P
   const copied = async (path: string) => (await readInside(workspace, `.git/${path}`, MAX_COPIED_BYTES).catch(nullIfOutside)) ?? "";
   const files = {
     HEAD: "ref: refs/heads/none\n",
-    config: CONFIG,
+    config: CONFIG + (await largeFileSettings(workspace)),
     "objects/info/alternates": `${join(workspace, ".git/objects")}\n`,
     "info/exclude": await copied("info/exclude"),
     shallow: await copied("shallow"),
@@ -39,6 +41,19 @@ export async function openWorkTree({ sandbox, workspace, scratch }: GitPlace): P
     withFolder(scratch, `${OWN_GIT}/refs`, { createsFolders: true }, async () => undefined),
   ]);
   return new Git(sandbox, workspace, { GIT_DIR: join(scratch, OWN_GIT), GIT_WORK_TREE: workspace, GIT_LITERAL_PATHSPECS: "1" });
+}
+
+/** Returns the settings of Git LFS for a clone that uses it. Content comes only from the clone: the URL keeps git-lfs from any server. */
+async function largeFileSettings(workspace: string): Promise<string> {
+  if (!(await statWorkspaceEntry(workspace, LARGE_FILES_MARK))?.isFile()) return "";
+  const storage = JSON.stringify(join(workspace, ".git/lfs"));
+  return `[filter "lfs"]
+	process = git-lfs filter-process
+[lfs]
+	storage = ${storage}
+	url = file:///dev/null
+	skipDownloadErrors = true
+`;
 }
 
 /** Returns the files that are neither in the index nor ignored. A nested repository is one entry that ends with a slash. */

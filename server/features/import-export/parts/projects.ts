@@ -45,6 +45,27 @@ export const projects: ArchivePart<"projects"> = {
 };
 
 /** Returns the fields of a project in a fixed order, and no others. */
-function known({ id, name, description, metadata, agentType, repository, settings, createdAt, createdBy, updatedAt }: Project): Project {
-  return { id, name, description, metadata, ...omitUndefined({ agentType, repository, settings }), createdAt, createdBy, updatedAt };
+function known({
+  id,
+  name,
+  description,
+  metadata,
+  agentType,
+  repository,
+  source,
+  settings,
+  createdAt,
+  createdBy,
+  updatedAt,
+}: Project): Project {
+  return {
+    id,
+    name,
+    description,
+    metadata,
+    ...omitUndefined({ agentType, repository, source, settings }),
+    createdAt,
+    createdBy,
+    updatedAt,
+  };
 }

@@ -12,9 +12,9 @@ export async function projectDefaults(
   store: Pick<ConfigStore, "tenant">,
   tenantId: string,
   projectId: string,
-): Promise<Pick<Project, "agentType" | "repository" | "settings">> {
+): Promise<Pick<Project, "agentType" | "repository" | "source" | "settings">> {
   const tenant = await store.tenant(tenantId);
   const { entry } = await tenant.read(projectNamespace(tenantId, projectId), "project");
-  const { agentType, repository, settings } = (entry?.value ?? {}) as Partial<Project>;
-  return omitUndefined({ agentType, repository, settings });
+  const { agentType, repository, source, settings } = (entry?.value ?? {}) as Partial<Project>;
+  return omitUndefined({ agentType, repository, source, settings });
 }

@@ -7,6 +7,7 @@ import { checkSettingFields } from "../../../core/request/known-fields.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { checkPreconditions, created, found, isWriteConflict, retryOnConflict, versioned } from "../../../core/request/resource.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
+import { checkRepositoryChoice } from "../../../sessions/session-repositories.ts";
 import { actorOf } from "../actor.ts";
 import type { ConfigStore } from "../config-store.ts";
 import { listRecords, type RecordPlaces, readRecord, removeRecord, writeRecord } from "../indexed-records.ts";
@@ -39,10 +40,11 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const tenant = await this.#tenant(membership);
     const places = placesOf(membership);
     const at = this.#instant();
-    const { name, description, metadata = {}, agentType, repository, settings } = body;
+    const { name, description, metadata = {}, agentType, repository, source, settings } = body;
     checkSettingFields(settings);
+    checkRepositoryChoice(body);
     if (agentType !== undefined) this.#options.catalogue.check(agentType);
-    const defaults = omitUndefined({ agentType, repository, settings });
+    const defaults = omitUndefined({ agentType, repository, source, settings });
     const project: Project = { id, name, description, metadata, ...defaults, createdAt: at, createdBy: membership.userId, updatedAt: at };
     try {
       return created(`projects/${id}`, await writeRecord(tenant, places, id, project, 0, actorOf(membership)), project);
@@ -61,10 +63,12 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
   async update({ projectId: id, body, ...preconditions }: rest.ProjectsUpdateInput, { membership }: Call) {
     const tenant = await this.#tenant(membership);
     const places = placesOf(membership);
-    const { name, description, metadata, agentType, repository, settings } = body;
+    const { name, description, metadata, agentType, repository, source, settings } = body;
     checkSettingFields(settings);
+    checkRepositoryChoice(body);
     if (agentType != null) this.#options.catalogue.check(agentType);
-    const changes = omitUndefined({ name, description, metadata, agentType, repository, settings });
+    const replaced = repository != null || source != null ? { repository: null, source: null } : {};
+    const changes = { ...replaced, ...omitUndefined({ name, description, metadata, agentType, repository, source, settings }) };
     return retryOnConflict(async () => {
       const before = await find(tenant, places, id);
       checkPreconditions(preconditions, before.version, "project");

@@ -152,6 +152,18 @@ CLONE_TIMEOUT: Final = 300000
 CLONE_BYTES: Final = 2147483648
 """Maximum size of a cloned repository with its history. In bytes."""
 
+SETUP_TIMEOUT: Final = 1800000
+"""Time for the set-up command of a repository. In ms."""
+
+SETUP_OUTPUT: Final = 262144
+"""Maximum length of the output of a set-up command. Of a longer one, the start and the end are kept. In characters."""
+
+COPIED_FILES: Final = 1000
+"""Maximum number of files that `copyFiles` gives to a clone. In files."""
+
+COPIED_BYTES: Final = 104857600
+"""Maximum total size of the files that `copyFiles` gives to a clone. In bytes."""
+
 CHECKPOINT_FILE_BYTES: Final = 104857600
 """Maximum size of a file that a checkpoint stores, unless the file is staged or committed. In bytes."""
 

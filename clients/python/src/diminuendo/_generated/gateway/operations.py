@@ -4183,6 +4183,7 @@ class ProjectsOperations:
         metadata: Optional[Mapping[str, Any]] = None,
         agent_type: Optional[AgentType] = None,
         repository: Optional[RepositoryReference] = None,
+        source: Optional[SourceReference] = None,
         settings: Optional[SettingValues] = None,
     ) -> Versioned[Project]:
         """Creates a project.
@@ -4198,6 +4199,7 @@ class ProjectsOperations:
         - metadata: Custom data of the client. The gateway only stores it. Empty by default.
         - agent_type: Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
         - repository: Repository of new sessions, unless they name another one.
+        - source: Registered repository of new sessions, unless they name another one. Excludes `repository`.
         - settings: Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.
         """
         request = Request(
@@ -4220,6 +4222,7 @@ class ProjectsOperations:
                     "metadata": metadata,
                     "agentType": agent_type,
                     "repository": repository,
+                    "source": source,
                     "settings": settings,
                 },
             ),
@@ -4257,6 +4260,7 @@ class ProjectsOperations:
         metadata: Optional[Mapping[str, Any]] = None,
         agent_type: Union[Optional[AgentType], Unset] = UNSET,
         repository: Union[Optional[RepositoryReference], Unset] = UNSET,
+        source: Union[Optional[SourceReference], Unset] = UNSET,
         settings: Union[Optional[SettingValues], Unset] = UNSET,
     ) -> Versioned[Project]:
         """Updates a project. Omitted fields stay unchanged. Fails with `NOT_FOUND` if the project does not exist.
@@ -4271,6 +4275,7 @@ class ProjectsOperations:
         - metadata: Custom data of the client. Replaces the previous data as a whole.
         - agent_type: New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
         - repository: New repository of new sessions; null for none.
+        - source: New registered repository of new sessions; null for none. Setting this or `repository` removes the other one.
         - settings: New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole.
         """
         request = Request(
@@ -4296,6 +4301,7 @@ class ProjectsOperations:
                 {
                     "agentType": agent_type,
                     "repository": repository,
+                    "source": source,
                     "settings": settings,
                 },
             ),

@@ -5165,6 +5165,8 @@ class NewProject(TypedDict):
     """Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it."""
     repository: NotRequired[RepositoryReference]
     """Repository of new sessions, unless they name another one."""
+    source: NotRequired[SourceReference]
+    """Registered repository of new sessions, unless they name another one. Excludes `repository`."""
     settings: NotRequired[SettingValues]
     """Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names."""
 
@@ -5585,6 +5587,8 @@ class Project(TypedDict):
     """Agent type of new sessions, unless they name another one."""
     repository: NotRequired[RepositoryReference]
     """Repository of new sessions, unless they name another one."""
+    source: NotRequired[SourceReference]
+    """Registered repository of new sessions, unless they name another one. A project has this or `repository`."""
     settings: NotRequired[SettingValues]
     """Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names."""
     createdAt: Instant
@@ -5616,6 +5620,8 @@ class ProjectPatch(TypedDict):
     """New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it."""
     repository: NotRequired[Optional[RepositoryReference]]
     """New repository of new sessions; null for none."""
+    source: NotRequired[Optional[SourceReference]]
+    """New registered repository of new sessions; null for none. Setting this or `repository` removes the other one."""
     settings: NotRequired[Optional[SettingValues]]
     """New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole."""
 

@@ -1,0 +1,139 @@
+import { existsSync } from "node:fs";
+import { type BulkheadPolicy, bulkhead } from "cockatiel";
+import type { SessionSource } from "../../../../generated/gateway/types.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { safeMessage } from "../../../core/security/error-message.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
+import { removeTree } from "../../../core/storage/remove-tree.ts";
+import { GitError } from "../../../sessions/git/git.ts";
+import type { SessionGit } from "../../../sessions/git/session-git.ts";
+import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import type { GitFields, SessionRecord } from "../../../sessions/session-record.ts";
+import { isUnconfigured } from "./clone-config.ts";
+import type { WorkspaceFiller } from "./workspace-filler.ts";
+
+export interface CloneQueueOptions {
+  readonly filler: Pick<WorkspaceFiller, "fill">;
+  readonly directory: Pick<SessionDirectory, "find">;
+  readonly git: Pick<SessionGit, "checkpoints" | "setFields">;
+  readonly layout: Layout;
+  readonly log: Logger;
+}
+
+interface RunningClone {
+  readonly stop: AbortController;
+  /** Resolves with the reason if cloning has failed, else with null. */
+  readonly done: Promise<string | null>;
+}
+
+type CloneState = Pick<SessionSource, "state" | "progress" | "message"> & { readonly ref?: string };
+
+/** Maximum number of clones of a tenant that run at a time. */
+const CLONES_AT_ONCE = 4;
+/** Steps of the progress that people see, in percent. */
+const STEP = 5;
+const CANCELLED = "Cloning the repository was cancelled.";
+
+/** Clones the repositories of sessions in the background, and reports the progress. */
+export class CloneQueue {
+  readonly #options: CloneQueueOptions;
+  readonly #running = new Map<string, RunningClone>();
+  /** By tenant, so that a slow server delays nobody else. */
+  readonly #queues = new Map<string, BulkheadPolicy>();
+  #isClosing = false;
+
+  constructor(options: CloneQueueOptions) {
+    this.#options = options;
+  }
+
+  /** Whether the repository of a session is being cloned, or waits for that. */
+  has(sessionId: string): boolean {
+    return this.#running.has(sessionId);
+  }
+
+  /** Stops the clone of a session. */
+  async end(sessionId: string): Promise<void> {
+    const running = this.#running.get(sessionId);
+    running?.stop.abort();
+    await running?.done;
+  }
+
+  /** Stops all clones, and begins no further ones. */
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    await Promise.all([...this.#running.keys()].map((sessionId) => this.end(sessionId)));
+  }
+
+  /** Clones the repository of a session, unless that is running already. Resolves like `RunningClone.done`, and never rejects. */
+  run(tenantId: string, sessionId: string): Promise<string | null> {
+    const running = this.#running.get(sessionId);
+    if (running !== undefined) return running.done;
+    if (this.#isClosing) return Promise.resolve(CANCELLED);
+    const stop = new AbortController();
+    const done = this.#queueOf(tenantId)
+      .execute(({ signal }) => this.#cloneAndReport(tenantId, sessionId, signal), stop.signal)
+      // Only a clone that was stopped while it waited.
+      .catch(() => CANCELLED)
+      .finally(() => this.#running.delete(sessionId));
+    this.#running.set(sessionId, { stop, done });
+    return done;
+  }
+
+  #queueOf(tenantId: string): BulkheadPolicy {
+    const queue = this.#queues.get(tenantId) ?? bulkhead(CLONES_AT_ONCE, Number.POSITIVE_INFINITY);
+    this.#queues.set(tenantId, queue);
+    return queue;
+  }
+
+  async #cloneAndReport(tenantId: string, sessionId: string, signal: AbortSignal): Promise<string | null> {
+    const { filler, directory, git, layout, log } = this.#options;
+    const warn = (message: string) => (error: unknown) => {
+      if (!signal.aborted) log.warn({ tenantId, sessionId, error }, message);
+    };
+    let report = async (_state: CloneState): Promise<void> => undefined;
+    try {
+      const session = await directory.find(tenantId, sessionId);
+      const { record } = session;
+      if (!(await needsClone(layout, record))) return null;
+      report = (next) => git.setFields(tenantId, sessionId, withState(record, next));
+      if ((record.source ?? record.repository)?.state !== "cloning") await report({ state: "cloning" });
+      let shown = 0;
+      const { ref, notes } = await filler.fill(tenantId, record, signal, (progress) => {
+        if (progress < shown + STEP) return;
+        shown = progress;
+        report({ state: "cloning", progress }).catch(warn("reporting the progress of a clone failed"));
+      });
+      await git.checkpoints.take(tenantId, session, signal).catch(warn("the first checkpoint of a clone failed"));
+      if (signal.aborted) return CANCELLED;
+      await report({ state: "ready", ref, ...(notes.length > 0 && { message: safeMessage(notes.join(" ")) }) });
+      const used = [layout.uncommitted(sessionId), layout.pendingSetup(sessionId)];
+      await Promise.all(used.map((path) => removeTree(path))).catch(warn("removing the inputs of a clone failed"));
+      // Now, so that the first turn does not have to wait for it.
+      await session.filesPlaced("", signal).catch(warn("storing the first versions of files failed"));
+      return null;
+    } catch (error) {
+      // A session that is deleted has no state, and one that the gateway interrupts continues after its restart.
+      if (signal.aborted) return CANCELLED;
+      const isSafe = error instanceof GitError || error instanceof GatewayError;
+      if (!isSafe) warn("cloning a repository failed")(error);
+      const message = safeMessage(`The repository cannot be cloned. ${isSafe ? error.message : "The gateway's log has the reason."}`);
+      await report({ state: "failed", message }).catch(warn("reporting the failure of a clone failed"));
+      return message;
+    }
+  }
+}
+
+/** Whether a session lacks its clone, or the settings of its clone: after an import, and after a rewind has created `.git` again. */
+export async function needsClone(layout: Layout, { id, source, repository }: SessionRecord): Promise<boolean> {
+  const cloned = source ?? repository;
+  if (cloned === null) return false;
+  return cloned.state !== "ready" || existsSync(layout.pendingSetup(id)) || isUnconfigured(layout.workspace(id)).catch(() => false);
+}
+
+/** Returns the field of a session that shows the state of its clone. Pure. */
+function withState({ source, repository }: SessionRecord, next: CloneState): GitFields {
+  const replaced = <Cloned extends CloneState>({ progress: _progress, message: _message, ...kept }: Cloned) => ({ ...kept, ...next });
+  if (source !== null) return { source: replaced(source) as SessionSource };
+  return repository === null ? {} : { repository: replaced(repository) as typeof repository };
+}

@@ -1,0 +1,48 @@
+import ignore from "ignore";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { excludeFiles } from "../../../files/workspace/git-exclusions.ts";
+import { PERMISSIONS, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
+import { nullIfOutside, readInside, withEntry } from "../../../files/workspace/workspace-path.ts";
+import { folderGit } from "../origins/folder-git.ts";
+import { recordsOf, someOf } from "./git-data.ts";
+
+/**
+ * Copies the ignored files of a folder that some patterns name, and hides them from git in the clone. Keeps the files that the clone has. A
+ * link within the folder is copied as the file that it leads to.
+ *
+ * @returns sentences about what was not copied
+ */
+export async function copyFiles(folder: string, patterns: readonly string[], clone: string, signal: AbortSignal): Promise<string[]> {
+  if (patterns.length === 0) return [];
+  const named = ignore({ ignorecase: false }).add([...patterns]);
+  const args = ["ls-files", "--others", "--ignored", "--exclude-standard", "-z"];
+  const paths = recordsOf(await folderGit(folder).bytes(args, { signal })).filter(
+    (path) => ignore.isPathValid(path) && named.ignores(path),
+  );
+  const [copied, unreadable, excess]: [string[], string[], string[]] = [[], [], []];
+  let bytes = 0;
+  for (const path of paths) {
+    signal.throwIfAborted();
+    if ((await statWorkspaceEntry(clone, path)) !== null) continue;
+    const facts = await withEntry(folder, path, {}, async (entry) => entry.facts).catch(nullIfOutside);
+    if (!facts?.isFile()) unreadable.push(path);
+    else if (copied.length >= LIMITS.copiedFiles || bytes + facts.size > LIMITS.copiedBytes) excess.push(path);
+    else if (await copyFile(folder, path, facts, clone)) {
+      copied.push(path);
+      bytes += facts.size;
+    } else unreadable.push(path);
+  }
+  const left = new Set([...unreadable, ...excess]);
+  await excludeFiles(clone, paths.filter((path) => !left.has(path)).slice(0, LIMITS.copiedFiles));
+  const limits = `${LIMITS.copiedFiles} files and ${LIMITS.copiedBytes / 1024 ** 2} MiB`;
+  return [
+    ...(unreadable.length === 0 ? [] : [`Not copied, because they are not readable files within the folder: ${someOf(unreadable)}.`]),
+    ...(excess.length === 0 ? [] : [`Not copied, because copyFiles is limited to ${limits}: ${someOf(excess)}.`]),
+  ];
+}
+
+async function copyFile(folder: string, path: string, { size, mode }: { size: number; mode: number }, clone: string): Promise<boolean> {
+  const content = await readInside(folder, path, size).catch(() => null);
+  if (content === null) return false;
+  return (await writeWorkspaceFile(clone, path, content, mode & PERMISSIONS).catch(nullIfOutside)) !== null;
+}

@@ -1,0 +1,39 @@
+import type { Module, ModuleContext } from "../../../core/modules/module.ts";
+import { isResponsible } from "../../../core/util/responsible.ts";
+import type { SessionParts } from "../../../sessions/session-parts.ts";
+import { CloneQueue } from "./clone-queue.ts";
+import { SessionClones, type SessionClonesOptions } from "./session-clones.ts";
+import { SetupCommands } from "./setup-commands.ts";
+import { WorkspaceFiller } from "./workspace-filler.ts";
+
+/** Creates the service for the clones of sessions, and the hooks that its module has to call. */
+export function createClones(
+  { storage, gateways, config, log }: ModuleContext,
+  { directory, owners, provisions, catalogue, git }: SessionParts,
+  given: Pick<SessionClonesOptions, "origins" | "mirrors" | "remotes" | "findAtGithub">,
+) {
+  const [{ layout }, isDevelopment] = [storage, config.devMode];
+  const filler = new WorkspaceFiller({ ...given, storage, sandboxes: git.sandboxes, isDevelopment });
+  const queue = new CloneQueue({ filler, directory, git, layout, log });
+  const setups = new SetupCommands({ layout, directory, catalogue, isDevelopment, log });
+  const continueOnOwner = owners.define("session.clone", ({ record }, { tenantId }): void => clones.continueClone(tenantId, record));
+  const clones = new SessionClones({ ...given, storage, filler, queue, setups, log, ...(gateways.isCluster && { continueOnOwner }) });
+  // Another gateway would begin a second clone in the same folder.
+  directory.keepWhile((sessionId) => queue.has(sessionId));
+  gateways.onGone(() => {
+    const resumeAll = async () => {
+      for (const tenantId of await directory.tenants()) if (isResponsible(gateways, tenantId)) await clones.resume(tenantId);
+    };
+    resumeAll().catch((error: unknown) => log.warn({ error }, "continuing with repositories failed"));
+  });
+  provisions.add((starting) => clones.provide(starting));
+  provisions.addLast(clones.complete);
+  return {
+    service: clones,
+    stop: () => clones.close(),
+    startTenant: (tenantId: string) => clones.resume(tenantId),
+    async closeTenant(tenantId: string) {
+      await Promise.all((await directory.ofTenant(tenantId)).map(({ record }) => clones.end(record.id)));
+    },
+  } satisfies Module & { service: SessionClones };
+}

@@ -1,0 +1,29 @@
+import { expectSuccess, type Git } from "../../../sessions/git/git.ts";
+
+/** Returns the output of a command; null if it fails. */
+export async function textOrNull(git: Git, args: readonly string[], signal?: AbortSignal): Promise<string | null> {
+  const { exitCode, output } = await git.run(args, { signal });
+  return exitCode === 0 ? output.toString().replace(/\n$/, "") : null;
+}
+
+/** Splits the output of a command with `-z`. Pure. */
+export function recordsOf(output: Buffer): string[] {
+  return output.toString().split("\0").slice(0, -1);
+}
+
+/**
+ * Copies objects as a pack, so that the receiving repository needs no access to the other one.
+ *
+ * @param revisions arguments of `git rev-list`
+ */
+export async function copyObjects(from: Git, to: Git, revisions: readonly string[], signal: AbortSignal, input = ""): Promise<void> {
+  const objects = await from.bytes(["rev-list", "--objects", "--no-object-names", ...revisions], { signal, input });
+  const receive = (pack: AsyncIterable<Uint8Array>) => to.bytes(["index-pack", "--stdin"], { input: pack, signal });
+  expectSuccess(await from.read(["pack-objects", "--quiet", "--stdout", "--delta-base-offset"], { input: objects, signal }, receive));
+}
+
+/** Names the first of some paths in a message. Pure. */
+export function someOf(paths: readonly string[]): string {
+  const shown = paths.slice(0, 3).join(", ");
+  return paths.length > 3 ? `${shown} and ${paths.length - 3} more` : shown;
+}

@@ -1,0 +1,60 @@
+import { join, resolve } from "node:path";
+import { copyToWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
+import { gitFailure } from "../../../sessions/git/git.ts";
+import { LARGE_FILES_MARK } from "../../../sessions/git/work-tree.ts";
+import { folderGit } from "../origins/folder-git.ts";
+import { addSections } from "./clone-config.ts";
+import { type ClonePlace, gitIn, isProxied } from "./clone-place.ts";
+import { recordsOf, someOf, textOrNull } from "./git-data.ts";
+
+const FILTER = { clean: "git-lfs clean -- %f", smudge: "git-lfs smudge -- %f", process: "git-lfs filter-process", required: "true" };
+
+/**
+ * Replaces the pointers of Git LFS by their content: from the user's folder, or from the server.
+ *
+ * @returns sentences about the files that stay pointers
+ */
+export async function addLargeFiles(place: ClonePlace): Promise<string[]> {
+  const { root, folder, url, signal } = place;
+  const git = gitIn(place);
+  const tracked = recordsOf(await git.bytes(["ls-files", "-z", "--", ":(attr:filter=lfs)"], { signal }));
+  if (tracked.length === 0) return [];
+  if ((await textOrNull(git, ["lfs", "version"], signal)) === null) {
+    return [`Git LFS is not installed on the gateway's machine, so these files are pointers: ${someOf(tracked)}.`];
+  }
+  // A missing object must not make the agent's checkouts fail.
+  await addSections(root, { 'filter "lfs"': FILTER, lfs: { skipDownloadErrors: "true" } });
+  await writeWorkspaceFile(root, LARGE_FILES_MARK, "");
+  let reason = "The repository is not available.";
+  if (folder !== null) {
+    await copyFromFolder(place, folder);
+    reason = "The folder lacks their content: run git lfs pull there.";
+  } else if (url !== null && (await isProxied(place, url))) {
+    // Otherwise `.lfsconfig` could name any server.
+    const endpoint = `lfs.url=${url.replace(/(\.git)?\/?$/, ".git")}/info/lfs`;
+    const { lines } = await git.run(["-c", endpoint, "-c", "lfs.transfer.maxRetries=1", "lfs", "fetch", "origin"], { signal });
+    reason = gitFailure(
+      "Their download has failed.",
+      lines.slice(0, 1).map((line) => `error: ${line}`),
+    );
+  }
+  await git.run(["lfs", "checkout"], { signal });
+  const missing = (await pointersOf(place)).map(({ path }) => path);
+  return missing.length === 0 ? [] : [`These files are pointers of Git LFS: ${someOf(missing)}. ${reason}`];
+}
+
+async function copyFromFolder(place: ClonePlace, folder: string): Promise<void> {
+  const objects = resolve(folder, await folderGit(folder).text(["rev-parse", "--git-common-dir"]), "lfs", "objects");
+  for (const { id } of await pointersOf(place)) {
+    place.signal.throwIfAborted();
+    const path = join(id.slice(0, 2), id.slice(2, 4), id);
+    const facts = await statWorkspaceEntry(objects, path).catch(() => null);
+    if (facts?.isFile()) await copyToWorkspace(place.root, join(".git/lfs/objects", path), join(objects, path));
+  }
+}
+
+/** Returns the working files that are still pointers. */
+async function pointersOf(place: ClonePlace): Promise<{ id: string; path: string }[]> {
+  const listed = await gitIn(place).text(["lfs", "ls-files", "--long"], { signal: place.signal });
+  return [...listed.matchAll(/^([0-9a-f]{64}) - (.*)$/gm)].map(([, id = "", path = ""]) => ({ id, path }));
+}

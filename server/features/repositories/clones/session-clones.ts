@@ -1,0 +1,147 @@
+import { mkdir } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { LIVE_SESSION_STATUS } from "../../../../generated/gateway/state-machines.ts";
+import type { SessionSource, SourceReference } from "../../../../generated/gateway/types.ts";
+import { untilAborted } from "../../../../packages/async/timeout.ts";
+import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-runtime.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import type { ProvisionSource, StartingSession } from "../../../sessions/agent/provisions.ts";
+import { GitError } from "../../../sessions/git/git.ts";
+import { existingMirror } from "../../../sessions/git/session-base.ts";
+import type { SessionKey } from "../../../sessions/owners/owner-calls.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import type { SessionRepositories } from "../../../sessions/session-repositories.ts";
+import { sessionsUsingRepository } from "../../../sessions/session-store.ts";
+import type { Mirrors } from "../origins/mirrors.ts";
+import type { Origins } from "../origins/origins.ts";
+import type { Remote, Remotes } from "../origins/remotes.ts";
+import { type CloneQueue, needsClone } from "./clone-queue.ts";
+import type { SetupCommands } from "./setup-commands.ts";
+import { findSource } from "./source-finder.ts";
+import { storeUncommitted } from "./uncommitted.ts";
+import type { WorkspaceFiller } from "./workspace-filler.ts";
+
+export interface SessionClonesOptions {
+  readonly storage: Storage;
+  readonly origins: Origins;
+  readonly mirrors: Mirrors;
+  readonly remotes: Remotes;
+  readonly filler: WorkspaceFiller;
+  readonly queue: CloneQueue;
+  readonly setups: SetupCommands;
+  /** Finds a repository of the tenant's GitHub integration. */
+  readonly findAtGithub: SessionRepositories["find"];
+  /** Calls `continueClone` on the gateway that owns a session. Absent if the gateway is alone. */
+  readonly continueOnOwner?: (session: SessionKey) => Promise<unknown>;
+  readonly log: Logger;
+}
+
+/** Gives sessions their clones, and their agents access to the origin. */
+export class SessionClones implements SessionRepositories {
+  readonly find: SessionRepositories["find"];
+  readonly #options: SessionClonesOptions;
+
+  constructor(options: SessionClonesOptions) {
+    this.#options = options;
+    this.find = options.findAtGithub;
+  }
+
+  findSource(tenantId: string, reference: SourceReference, branch: string): Promise<SessionSource> {
+    return findSource(this.#options, tenantId, reference, branch).catch(asInvalidState);
+  }
+
+  async keepUncommitted(tenantId: string, sessionId: string, { repositoryId }: SessionSource): Promise<void> {
+    const { origins, storage } = this.#options;
+    const { location } = await origins.ofRepository(tenantId, repositoryId);
+    const late = AbortSignal.timeout(LIMITS.checkpointTimeout);
+    await storeUncommitted(location, storage.layout.uncommitted(sessionId), late).catch((error: unknown) =>
+      asInvalidState(late.aborted ? new GitError("Reading the uncommitted files took too long.") : error),
+    );
+  }
+
+  begin(tenantId: string, sessionId: string): void {
+    void this.#options.queue.run(tenantId, sessionId);
+  }
+
+  async end(sessionId: string): Promise<void> {
+    const { queue, setups, remotes } = this.#options;
+    await Promise.all([queue.end(sessionId), setups.end(sessionId)]);
+    remotes.end(sessionId);
+  }
+
+  /** Clones the repository of a session of this gateway, if that has begun and not ended. */
+  continueClone(tenantId: string, { id, source, repository }: Readonly<SessionRecord>): void {
+    if ((source ?? repository)?.state === "cloning") this.begin(tenantId, id);
+  }
+
+  /** Continues the clones that an earlier process has begun, and the access of agents that have outlived it. Never rejects. */
+  async resume(tenantId: string): Promise<void> {
+    const { storage, remotes, continueOnOwner, log } = this.#options;
+    const warn = (error: unknown) => log.warn({ tenantId, error }, "continuing with repositories failed");
+    for (const session of (await sessionsUsingRepository(storage, tenantId, LIVE_SESSION_STATUS).catch(warn)) ?? []) {
+      if ((session.source ?? session.repository)?.state !== "cloning") {
+        if (remotes.serves(tenantId, session.id)) await this.#access(tenantId, session).catch(warn);
+      } else if (continueOnOwner === undefined) this.begin(tenantId, session.id);
+      else continueOnOwner({ tenantId, sessionId: session.id }).catch(warn);
+    }
+  }
+
+  /** Gives an agent that starts access to the origin of its session, once the clone is in the workspace. */
+  async provide({ tenantId, session, signal }: StartingSession): Promise<Partial<AgentProvisions>> {
+    const { queue, storage } = this.#options;
+    if (await needsClone(storage.layout, session)) {
+      const late = () => unavailable("The agent did not start in time: its repository is still being cloned.");
+      const failure = await untilAborted(queue.run(tenantId, session.id), signal, late);
+      if (failure !== null) throw unavailable(failure);
+    }
+    const remote = await this.#access(tenantId, session);
+    return remote === null ? {} : { environment: remote.environment, secrets: remote.secrets, gitProxy: remote.gitProxy };
+  }
+
+  /** Mounts the mirror, and runs the set-up command. Follows all other sources, because the command needs the home and the credentials. */
+  readonly complete: ProvisionSource = async (starting, earlier) => {
+    const home = await this.#homeWithMirror(starting, earlier);
+    if ((starting.session.source ?? starting.session.repository) === null) return {};
+    return { home, instructions: await this.#options.setups.run(starting, { ...earlier, home }) };
+  };
+
+  /** Stops all clones and set-up commands. They continue after the next start. */
+  async close(): Promise<void> {
+    const { queue, setups } = this.#options;
+    await Promise.all([queue.close(), ...setups.running.map((sessionId) => setups.end(sessionId))]);
+  }
+
+  async #homeWithMirror({ tenantId, session }: StartingSession, { isolation, home }: AgentProvisions): Promise<AgentProvisions["home"]> {
+    const { layout } = this.#options.storage;
+    const mirror = await existingMirror(layout, tenantId, session);
+    if (isolation === undefined || mirror === null) return home;
+    const path = home?.path ?? resolve(layout.home(session.id));
+    if (home === undefined) await mkdir(path, { recursive: true, mode: 0o700 });
+    const objects = join(mirror, "objects");
+    const mount = { source: objects, target: objects, isWritable: false };
+    return { ...home, path, mounts: [...(home?.mounts ?? []), mount] };
+  }
+
+  /** Returns null if the origin is no longer available. Agents can work without it. */
+  async #access(tenantId: string, session: Pick<SessionRecord, "id" | "source" | "repository">): Promise<Remote | null> {
+    const { origins, filler } = this.#options;
+    try {
+      const origin = await origins.ofSession(tenantId, session);
+      return origin && (await filler.remoteOf(origin, session));
+    } catch (error) {
+      if (error instanceof GatewayError) return null;
+      throw error;
+    }
+  }
+}
+
+function unavailable(message: string): AgentError {
+  return new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
+}
+
+function asInvalidState(error: unknown): never {
+  throw error instanceof GitError ? new GatewayError("INVALID_STATE", error.message) : error;
+}

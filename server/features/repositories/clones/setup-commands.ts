@@ -1,0 +1,174 @@
+import { randomUUID } from "node:crypto";
+import type { Readable } from "node:stream";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { AgentConfig, ProcessExited } from "../../../../generated/gateway/types.ts";
+import { startTimeout, waitAtMost } from "../../../../packages/async/timeout.ts";
+import type { AgentCatalogue } from "../../../agents/catalogue.ts";
+import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
+import { AgentError, type AgentProvisions } from "../../../agents/runtime/agent-runtime.ts";
+import { createSandbox } from "../../../agents/sandbox/create-sandbox.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
+import { SecretValues } from "../../../core/security/secret-values.ts";
+import type { Layout } from "../../../core/storage/layout.ts";
+import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import type { StartingSession } from "../../../sessions/agent/provisions.ts";
+import type { SessionDirectory } from "../../../sessions/session-directory.ts";
+import { SetupOutput } from "./setup-output.ts";
+import { readSetup, writeSetup } from "./setup-record.ts";
+
+export interface SetupCommandsOptions {
+  readonly layout: Layout;
+  readonly directory: Pick<SessionDirectory, "find">;
+  readonly catalogue: Pick<AgentCatalogue, "driven">;
+  readonly isDevelopment: boolean;
+  readonly log: Logger;
+}
+
+type Exit = Pick<ProcessExited, "exitCode" | "message">;
+
+/** Interval of `process.output`, in ms. */
+const OUTPUT_MS = 250;
+/** Time for a command to exit after SIGTERM, and for its pipes to close, in ms. */
+const GRACE_MS = 1000;
+/** Length of the output that the agent receives after a failure. */
+const REPORTED_LENGTH = 2000;
+const STOPPED = "The set-up command was stopped. The next turn runs it again.";
+
+/** Runs the set-up command of a session before its agent starts for the first time. */
+export class SetupCommands {
+  readonly #options: SetupCommandsOptions;
+  /** By session. A start that was abandoned may still be ending its command. */
+  readonly #runs = new SerialQueue();
+  readonly #stops = new Map<string, AbortController>();
+
+  constructor(options: SetupCommandsOptions) {
+    this.#options = options;
+  }
+
+  /** IDs of the sessions whose command is running. */
+  get running(): string[] {
+    return [...this.#stops.keys()];
+  }
+
+  /**
+   * Runs the command, unless it has ended before. Its failure does not prevent the start: the agent may be able to fix it.
+   *
+   * @param provisions all that the agent receives
+   * @returns instructions for the agent
+   * @throws AgentError if it is stopped
+   */
+  run(starting: StartingSession, provisions: AgentProvisions): Promise<string> {
+    const { id } = starting.session;
+    return this.#runs.run(id, async () => {
+      const stop = new AbortController();
+      this.#stops.set(id, stop);
+      const signal = AbortSignal.any([starting.signal, stop.signal]);
+      return this.#runOnce({ ...starting, signal }, provisions).finally(() => this.#stops.delete(id));
+    });
+  }
+
+  /** Stops the command of a session. Resolves when it has exited. */
+  async end(sessionId: string): Promise<void> {
+    this.#stops.get(sessionId)?.abort();
+    await this.#runs.run(sessionId, async () => undefined);
+  }
+
+  async #runOnce(starting: StartingSession, provisions: AgentProvisions): Promise<string> {
+    const { layout, directory } = this.#options;
+    const { tenantId, session, signal, filesPlaced } = starting;
+    const record = await readSetup(layout, session.id);
+    if (record === null || record.report !== undefined) return record?.report ?? "";
+    const stopped = new AgentError({ code: "AGENT_UNAVAILABLE", message: STOPPED }, { isSafe: true });
+    if (signal.aborted) throw stopped;
+    const runtime = await directory.find(tenantId, session.id);
+    if (record.processId !== undefined) {
+      runtime.append([{ type: "process.exited", processId: record.processId, exitCode: null, message: "The gateway was restarted." }]);
+    }
+    const [{ command }, processId, secrets] = [record, randomUUID(), new SecretValues(provisions.secrets)];
+    await writeSetup(layout, session.id, { command, processId });
+    runtime.append([{ type: "process.started", processId, purpose: "setup", command: secrets.remove(command) }]);
+    const output = new SetupOutput();
+    const send = (isLast: boolean) => runtime.append(output.take(isLast).map((data) => ({ type: "process.output", processId, data })));
+    const sending = setInterval(() => send(false), OUTPUT_MS);
+    const exit = await this.#execute(command, starting, provisions, output).finally(() => clearInterval(sending));
+    send(true);
+    if (signal.aborted) {
+      await writeSetup(layout, session.id, { command });
+      runtime.append([{ type: "process.exited", processId, exitCode: null, message: STOPPED }]);
+      throw stopped;
+    }
+    await filesPlaced("");
+    const report = exit.exitCode === 0 ? "" : reportOf(secrets.remove(command), exit, output.tail);
+    await writeSetup(layout, session.id, { command, report });
+    runtime.append([{ type: "process.exited", processId, ...exit }]);
+    return report;
+  }
+
+  async #execute(
+    command: string,
+    { session, workspace, signal }: StartingSession,
+    given: AgentProvisions,
+    output: SetupOutput,
+  ): Promise<Exit> {
+    const { catalogue, isDevelopment, log } = this.#options;
+    const { entry } = catalogue.driven(session.agentType);
+    if (given.isolation === undefined && !isDevelopment && !runsCommands(entry)) {
+      return { exitCode: null, message: "The set-up command needs a sandbox, or an agent that runs commands on the gateway's machine." };
+    }
+    const sandbox = createSandbox({
+      entry,
+      workspace,
+      // The command needs no sign-in of the agent.
+      provisions: { ...given, home: given.home && { path: given.home.path, mounts: given.home.mounts } },
+      report: (event) => output.add("message" in event ? `\n[${event.message}]\n` : ""),
+      warn: (message, detail) => log.warn({ sessionId: session.id, ...detail }, message),
+    });
+    const late = new AbortController();
+    const stopTimeout = startTimeout(LIMITS.setupTimeout, () => late.abort());
+    try {
+      const env = { ...minimalEnvironment(process.env), ...given.environment };
+      const running = await sandbox.start({ command, args: [], cwd: workspace, env, shell: true });
+      running.stdin.end();
+      const end = () => void running.end(GRACE_MS);
+      for (const one of [signal, late.signal]) one.addEventListener("abort", end);
+      if (signal.aborted) end();
+      const secrets = new SecretValues(given.secrets);
+      const reading = Promise.all([running.stdout, running.stderr].map((pipe) => collect(pipe, secrets, output)));
+      const { exitCode } = await running.ended;
+      signal.removeEventListener("abort", end);
+      await waitAtMost(reading, GRACE_MS);
+      if (late.signal.aborted)
+        return { exitCode: null, message: `The set-up command took longer than ${LIMITS.setupTimeout / 60_000} minutes.` };
+      return exitCode === null ? { exitCode, message: "The set-up command was killed." } : { exitCode };
+    } catch (error) {
+      log.warn({ sessionId: session.id, error }, "starting a set-up command failed");
+      return { exitCode: null, message: error instanceof AgentError ? error.message : "The set-up command could not be started." };
+    } finally {
+      stopTimeout();
+      await sandbox.close();
+    }
+  }
+}
+
+function runsCommands(entry: AgentConfig | undefined): boolean {
+  return entry?.runtime === "acp" || (entry?.runtime === "ensemble" && (entry.tools?.includes("run") ?? true));
+}
+
+async function collect(pipe: Readable, secrets: SecretValues, output: SetupOutput): Promise<void> {
+  const stream = secrets.stream();
+  try {
+    for await (const text of pipe.setEncoding("utf8")) output.add(stream.next(text));
+  } catch {
+    // The pipe breaks if the sandbox ends. The exit reports that.
+  }
+  output.add(stream.end());
+}
+
+function reportOf(command: string, { exitCode, message }: Exit, output: string): string {
+  const end = output.slice(-REPORTED_LENGTH).toWellFormed().trim();
+  return [
+    `The set-up command of this repository failed when the session began, so dependencies may be missing: ${command}`,
+    message ?? `Its exit code was ${exitCode}.`,
+    ...(end === "" ? [] : [`Its output ended with:\n${end}`]),
+  ].join("\n");
+}

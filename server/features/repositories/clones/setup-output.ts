@@ -1,0 +1,50 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+
+/** Length of the end of the output that is kept in any case, in UTF-16 units. The cause of a failure is usually there. */
+const TAIL_LENGTH = 16_384;
+/** Maximum length of the data of an event. */
+const EVENT_LENGTH = 16_384;
+
+/** Collects the output of a command. Of a long one, it keeps the start and the end. Pure. */
+export class SetupOutput {
+  #left: number;
+  #pending = "";
+  #excess = "";
+  #omitted = 0;
+  /** The last part of the output. */
+  tail = "";
+
+  constructor(maxLength: number = LIMITS.setupOutput) {
+    this.#left = maxLength - TAIL_LENGTH;
+  }
+
+  add(text: string): void {
+    const kept = boundary(text, this.#left);
+    this.#pending += text.slice(0, kept);
+    this.#left = kept < text.length ? 0 : this.#left - kept;
+    const excess = this.#excess + text.slice(kept);
+    this.#excess = endOf(excess);
+    this.#omitted += excess.length - this.#excess.length;
+    this.tail = endOf(this.tail + text);
+  }
+
+  /** Returns the data of the events that are due. @param isLast whether the command has ended */
+  take(isLast: boolean): string[] {
+    const notice = this.#omitted === 0 ? "" : `\n[${this.#omitted} characters of output omitted]\n`;
+    let text = this.#pending + (isLast ? notice + this.#excess : "");
+    this.#pending = "";
+    const pieces: string[] = [];
+    for (; text !== ""; text = text.slice(pieces.at(-1)?.length)) pieces.push(text.slice(0, boundary(text, EVENT_LENGTH)));
+    return pieces;
+  }
+}
+
+/** Returns the last position up to a maximum that is not within a character. */
+function boundary(text: string, max: number): number {
+  if (max >= text.length) return text.length;
+  return max > 0 && (text.charCodeAt(max) & 0xfc00) === 0xdc00 ? max - 1 : max;
+}
+
+function endOf(text: string): string {
+  return text.slice(boundary(text, Math.max(0, text.length - TAIL_LENGTH)));
+}

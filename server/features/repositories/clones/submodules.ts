@@ -1,0 +1,100 @@
+import { realpath } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
+import { isWithin, withFolder } from "../../../files/workspace/workspace-path.ts";
+import { GitError } from "../../../sessions/git/git.ts";
+import { folderGit } from "../origins/folder-git.ts";
+import { type Author, addSections } from "./clone-config.ts";
+import { type ClonePlace, gitIn, isProxied } from "./clone-place.ts";
+import { copyObjects, recordsOf, textOrNull } from "./git-data.ts";
+import { addLargeFiles } from "./large-files.ts";
+
+interface Submodule {
+  readonly path: string;
+  readonly commit: string;
+  /** Null if `.gitmodules` has none. */
+  readonly url: string | null;
+}
+
+/** Maximum depth of submodules within submodules. A repository can contain itself. */
+const MAX_DEPTH = 5;
+
+/**
+ * Checks out the recorded commit of each submodule, without its history: from the user's folder, or from the repository's server.
+ *
+ * @param prefix path of this repository in the workspace
+ * @returns sentences about the submodules that stay empty
+ */
+export async function addSubmodules(place: ClonePlace, author: Author, prefix = "", depth = 1): Promise<string[]> {
+  if (!(await statWorkspaceEntry(place.root, ".gitmodules"))?.isFile()) return [];
+  const notes: string[] = [];
+  for (const submodule of await submodulesOf(place)) {
+    const { path } = submodule;
+    if ((await statWorkspaceEntry(place.root, `${path}/.git`)) !== null) continue;
+    if ((await withFolder(place.root, path, { createsFolders: true }, async (_folder, real) => real)) !== path) continue;
+    try {
+      if (depth > MAX_DEPTH) throw new GitError(`It is nested more than ${MAX_DEPTH} levels deep.`);
+      const inner = await checkOut(place, submodule, author);
+      notes.push(...(await addLargeFiles(inner)), ...(await addSubmodules(inner, author, `${prefix}${path}/`, depth + 1)));
+    } catch (error) {
+      if (!(error instanceof GitError)) throw error;
+      await removeTreeInside(place.root, `${path}/.git`);
+      notes.push(`The submodule ${prefix}${path} is empty. ${error.message}`);
+    }
+  }
+  return notes;
+}
+
+async function submodulesOf(place: ClonePlace): Promise<Submodule[]> {
+  const [git, { signal }] = [gitIn(place), place];
+  const links = recordsOf(await git.bytes(["ls-files", "--stage", "-z"], { signal })).filter((line) => line.startsWith("160000 "));
+  // Resolves relative URLs. It fails for a submodule without a URL, which only matters for that one.
+  for (const line of links) await git.run(["--literal-pathspecs", "submodule", "--quiet", "init", "--", pathOf(line)], { signal });
+  const settings = async (args: string[]) => {
+    const { output } = await git.run(["config", "-z", ...args], { signal });
+    return recordsOf(output).map((line) => [line.slice(0, line.indexOf("\n")), line.slice(line.indexOf("\n") + 1)] as const);
+  };
+  const paths = await settings(["--file=.gitmodules", "--get-regexp", String.raw`^submodule\..*\.path$`]);
+  const urls = new Map(await settings(["--local", "--get-regexp", String.raw`^submodule\..*\.url$`]));
+  return links.map((line) => {
+    const [key = ""] = paths.find(([, path]) => path === pathOf(line)) ?? [];
+    return { path: pathOf(line), commit: line.split(" ")[1] ?? "", url: urls.get(key.replace(/path$/, "url")) ?? null };
+  });
+}
+
+function pathOf(indexLine: string): string {
+  return indexLine.slice(indexLine.indexOf("\t") + 1);
+}
+
+async function checkOut(outer: ClonePlace, { path, commit, url }: Submodule, author: Author): Promise<ClonePlace> {
+  const folder = outer.folder === null ? null : await folderOf(outer.folder, path);
+  if (folder === null && (url === null || !(await isProxied(outer, url)))) {
+    throw new GitError("It is not on the server of the repository. The agent or the set-up command can run git submodule update.");
+  }
+  const place = { ...outer, root: join(outer.root, path), folder, url };
+  const [git, { root, signal }] = [gitIn(place), place];
+  await git.bytes(["init", "--quiet", "--template="], { signal });
+  const remote = url === null ? {} : { 'remote "origin"': { url, fetch: "+refs/heads/*:refs/remotes/origin/*" } };
+  await addSections(root, { user: { ...author }, ...remote });
+  if (folder === null) await git.bytes(["fetch", "--quiet", "--depth=1", "--no-tags", "origin", commit], { signal });
+  else {
+    await writeWorkspaceFile(root, ".git/shallow", `${commit}\n`);
+    await copyObjects(folderGit(folder), git, ["--no-walk", commit], signal);
+  }
+  await git.bytes(["checkout", "--quiet", "--force", "--detach", commit], { signal });
+  return place;
+}
+
+/** Returns the folder of a submodule that the user has checked out. Its repository must be part of the outer one. @throws GitError */
+async function folderOf(outer: string, path: string): Promise<string> {
+  const folder = join(outer, path);
+  const gitFolder = async (of: string) => {
+    const found = await textOrNull(folderGit(of), ["rev-parse", "--git-common-dir"]);
+    return found === null ? null : realpath(resolve(of, found));
+  };
+  const [own, outers] = (await statWorkspaceEntry(outer, `${path}/.git`)) === null ? [] : await Promise.all([folder, outer].map(gitFolder));
+  if (own == null || outers == null || own === outers || !(isWithin(outers, own) || isWithin(outer, own))) {
+    throw new GitError("It is not checked out in the folder: run git submodule update --init there.");
+  }
+  return folder;
+}

@@ -1,0 +1,99 @@
+import { createReadStream, createWriteStream } from "node:fs";
+import { copyFile, lstat, mkdir, stat, utimes } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { pipeline } from "node:stream/promises";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { removeTree } from "../../../core/storage/remove-tree.ts";
+import { nullIfAbsent, readIfExists } from "../../../core/util/missing-files.ts";
+import { replaceFile } from "../../../core/util/replace-file.ts";
+import { expectSuccess, type Git, GitError } from "../../../sessions/git/git.ts";
+import { fields, joined, toText } from "../../../sessions/git/work-tree.ts";
+import { folderGit } from "../origins/folder-git.ts";
+import { someOf, textOrNull } from "./git-data.ts";
+
+/** State of a user's folder at the creation of a session. Its new objects are in a pack beside it. */
+export interface Uncommitted {
+  /** Null if the branch has no commit yet. */
+  readonly head: string | null;
+  /** Tree of the index. */
+  readonly index: string;
+  /** Tree of the working files. */
+  readonly tree: string;
+  /** Sentences about what it lacks. */
+  readonly notes: readonly string[];
+}
+
+const [STATE, PACK] = ["state.json", "objects.pack"];
+const OPTIONS = ["-c", "core.safecrlf=false"];
+
+/**
+ * Stores the staged, unstaged and untracked files of a folder. Git writes only to a copy of the index and to an object directory of its own.
+ *
+ * @param target folder that receives them
+ * @throws GitError
+ */
+export async function storeUncommitted(folder: string, target: string, signal: AbortSignal): Promise<void> {
+  const work = resolve(target, "work");
+  const [indexFile, objects] = [join(work, "index"), join(work, "objects")];
+  await mkdir(objects, { recursive: true });
+  const user = folderGit(folder);
+  const pathOf = async (name: string) => resolve(folder, await user.text(["rev-parse", "--git-path", name], { signal }));
+  const [ownIndex, ownObjects, head] = await Promise.all([
+    pathOf("index"),
+    pathOf("objects"),
+    textOrNull(user, ["rev-parse", "--verify", "--quiet", "HEAD"], signal),
+  ]);
+  await copyIndex(ownIndex, indexFile);
+  const borrowed = `"${ownObjects.replace(/["\\]/g, "\\$&")}"`;
+  const git = user.with({ GIT_INDEX_FILE: indexFile, GIT_OBJECT_DIRECTORY: objects, GIT_ALTERNATE_OBJECT_DIRECTORIES: borrowed });
+  const committed = head === null ? null : await git.text(["rev-parse", `${head}^{tree}`], { signal });
+  // An index with conflicts has no tree.
+  const staged = (await textOrNull(git, [...OPTIONS, "write-tree"], signal)) ?? committed;
+  const notes = await addWorkingFiles(git, folder, signal);
+  const tree = await git.text([...OPTIONS, "write-tree"], { signal });
+  const index = staged ?? tree;
+  const input = [tree, index, ...(committed === null ? [] : [`^${committed}`]), ""].join("\n");
+  const write = (pack: AsyncIterable<Uint8Array>) => pipeline(pack, createWriteStream(join(target, PACK), { flush: true }));
+  expectSuccess(await git.read(["pack-objects", "--quiet", "--revs", "--stdout"], { input, signal }, write));
+  await removeTree(work);
+  await replaceFile(join(target, STATE), JSON.stringify({ head, index, tree, notes } satisfies Uncommitted));
+}
+
+/** Returns what `storeUncommitted` has stored; null if there is nothing. */
+export async function readUncommitted(target: string): Promise<(Uncommitted & { pack: () => AsyncIterable<Uint8Array> }) | null> {
+  const text = await readIfExists(join(target, STATE));
+  return text === null ? null : { ...(JSON.parse(text) as Uncommitted), pack: () => createReadStream(join(target, PACK)) };
+}
+
+/** Git compares the time of the index with that of the files, to notice changes within the same second. */
+async function copyIndex(source: string, target: string): Promise<void> {
+  const facts = await stat(source).catch(nullIfAbsent);
+  if (facts === null) return;
+  await copyFile(source, target);
+  await utimes(target, facts.atime, facts.mtime);
+}
+
+/** Like `git add -A`, which would run git in nested repositories, and fail on those without commits. Returns notes on what it omits. */
+async function addWorkingFiles(git: Git, folder: string, signal: AbortSignal): Promise<string[]> {
+  const list = async (args: string[]) => fields(await git.bytes([...OPTIONS, ...args], { signal }));
+  const update = async (args: string[], paths: readonly string[]) => {
+    if (paths.length > 0) await git.bytes([...OPTIONS, "update-index", ...args, "-z", "--stdin"], { input: joined(paths), signal });
+  };
+  const changes = await list(["diff-files", "--ignore-submodules=dirty", "--name-status", "-z"]);
+  const paths = (isDeleted: boolean) => changes.filter((_, at) => at % 2 === 1 && (changes[at - 1] === "D") === isDeleted);
+  await update(["--force-remove"], paths(true));
+  const untracked = await list(["ls-files", "--others", "--exclude-standard", "-z"]);
+  const [added, omitted] = [paths(false), untracked.filter((path) => path.endsWith("/"))];
+  let bytes = 0;
+  for (const path of untracked.filter((one) => !one.endsWith("/"))) {
+    const facts = await lstat(Buffer.concat([Buffer.from(`${folder}/`), Buffer.from(path, "latin1")])).catch(nullIfAbsent);
+    const size = facts?.size ?? 0;
+    (size > LIMITS.checkpointFileBytes ? omitted : added).push(path);
+    if (size <= LIMITS.checkpointFileBytes) bytes += size;
+  }
+  if (bytes > LIMITS.cloneBytes) throw new GitError(`The untracked files are larger than ${LIMITS.cloneBytes / 1024 ** 2} MiB.`);
+  await update(["--add", "--remove", "--replace"], added);
+  if (omitted.length === 0) return [];
+  const names = someOf(omitted.map(toText));
+  return [`Untracked repositories and files above ${LIMITS.checkpointFileBytes / 1024 ** 2} MiB are not included: ${names}.`];
+}

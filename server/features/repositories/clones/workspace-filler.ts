@@ -1,0 +1,134 @@
+import { join } from "node:path";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { NoSandbox } from "../../../agents/process/no-sandbox.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { SecretValues } from "../../../core/security/secret-values.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
+import { readMember } from "../../../identity/people/members/member-store.ts";
+import type { GitSandboxes } from "../../../sessions/git/git-sandboxes.ts";
+import { baseOf, type SessionBase } from "../../../sessions/git/session-base.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { limitedDownload } from "../origins/download.ts";
+import type { Mirrors } from "../origins/mirrors.ts";
+import type { Origin } from "../origins/origin.ts";
+import type { Origins } from "../origins/origins.ts";
+import type { Remote, Remotes } from "../origins/remotes.ts";
+import { clone, dissociate, moveClone } from "./clone.ts";
+import { ALTERNATES, type Author, borrowObjects, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
+import type { ClonePlace } from "./clone-place.ts";
+import { copyFiles } from "./copy-files.ts";
+import { addLargeFiles } from "./large-files.ts";
+import { planSetup } from "./setup-record.ts";
+import { UNKNOWN_REF } from "./source-finder.ts";
+import { addSubmodules } from "./submodules.ts";
+import { readUncommitted } from "./uncommitted.ts";
+import { userSetting } from "./user-settings.ts";
+
+export interface WorkspaceFillerOptions {
+  readonly storage: Storage;
+  readonly origins: Pick<Origins, "ofSession">;
+  readonly mirrors: Pick<Mirrors, "refresh" | "defaultBranch">;
+  readonly remotes: Pick<Remotes, "forSession" | "forGateway">;
+  readonly sandboxes: Pick<GitSandboxes, "use">;
+  /** Whether the gateway's user is the one who creates sessions. */
+  readonly isDevelopment: boolean;
+}
+
+export interface FilledWorkspace {
+  /** Branch or tag that the session began from. */
+  readonly ref: string;
+  /** Sentences about what the clone lacks. */
+  readonly notes: readonly string[];
+}
+
+/** Share of the mirror in the progress of a clone. */
+const MIRROR_SHARE = 0.9;
+
+/** Puts the repository of a session into its workspace. */
+export class WorkspaceFiller {
+  readonly #options: WorkspaceFillerOptions;
+
+  constructor(options: WorkspaceFillerOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Clones the repository. If the workspace has one already, as that of a fork does, only adds what a checkpoint lacks.
+   *
+   * @throws GitError, GatewayError
+   */
+  async fill(
+    tenantId: string,
+    session: SessionRecord,
+    signal: AbortSignal,
+    onProgress: (percent: number) => void,
+  ): Promise<FilledWorkspace> {
+    const { storage, origins, mirrors, remotes, sandboxes } = this.#options;
+    const { layout } = storage;
+    const base = baseOf(layout, tenantId, session);
+    if (base === null) throw new Error("The session has no repository.");
+    const isRestored = (await statWorkspaceEntry(layout.workspace(session.id), ".git"))?.isDirectory() === true;
+    const notes: string[] = [];
+    const origin = await origins.ofSession(tenantId, session).catch((error: unknown) => {
+      if (!isRestored || !(error instanceof GatewayError)) throw error;
+      notes.push(error.message);
+      return null;
+    });
+    let { ref } = base;
+    if (origin !== null && !isRestored) {
+      await mirrors.refresh(origin, { signal, onProgress: (percent) => onProgress(Math.floor(percent * MIRROR_SHARE)) });
+      if (ref === UNKNOWN_REF) ref = (await mirrors.defaultBranch(origin)) ?? "main";
+    }
+    const [remote, author] = await Promise.all([origin && this.remoteOf(origin, session), this.#authorOf(tenantId, session, origin)]);
+    const folder = origin?.kind === "folder" ? origin.location : null;
+    const settings = { author, url: remote?.url ?? null, ref };
+    const limits = { maxBytes: LIMITS.cloneBytes, timeoutMs: LIMITS.cloneTimeout, signal };
+    const url = folder === null ? settings.url : null;
+
+    const fillWith = ({ environment = {}, secrets = [], gitProxy }: Partial<Remote>) =>
+      sandboxes.use(tenantId, session, { gitProxy }, async ({ sandbox, workspace, scratch, mirror }) => {
+        const root = isRestored ? workspace : join(scratch, "clone");
+        const hidden = new SecretValues(secrets);
+        await limitedDownload(limits, root, async (limited) => {
+          const place: ClonePlace = { sandbox, root, folder, url, environment, proxyPort: gitProxy?.port, signal: limited };
+          if (!isRestored) notes.push(...(await this.#clone(place, session, { mirror: base.mirror, ref }, mirror !== null)));
+          else if (mirror !== null && (await statWorkspaceEntry(root, ALTERNATES)) !== null)
+            await writeRefs(root, mirror, await refsOf(mirror, limited), ref);
+          await writeConfig(root, settings);
+          notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
+          if (folder !== null) notes.push(...(await copyFiles(folder, origin?.copyFiles ?? [], root, limited)));
+        });
+        if (isRestored) return;
+        // Nothing may change the folder between its check and its move.
+        await sandbox.close();
+        if (mirror !== null) await borrowObjects(root, mirror, workspace);
+        await moveClone(root, workspace);
+      });
+    await (origin === null || folder !== null ? fillWith({}) : remotes.forGateway(origin, fillWith));
+    if (origin?.setupCommand) await planSetup(layout, session.id, origin.setupCommand);
+    return { ref, notes };
+  }
+
+  /** Gives a session access to its origin. */
+  remoteOf(origin: Origin, { id, source }: Pick<SessionRecord, "id" | "source">): Promise<Remote> {
+    return this.#options.remotes.forSession(origin, id, source?.branch ?? null);
+  }
+
+  /** @param isMounted whether the sandbox has the mirror. Otherwise git runs outside of it, and copies the objects */
+  async #clone(given: ClonePlace, { id, source }: SessionRecord, base: SessionBase, isMounted: boolean): Promise<readonly string[]> {
+    const place = isMounted ? given : { ...given, sandbox: new NoSandbox() };
+    const uncommitted = await readUncommitted(this.#options.storage.layout.uncommitted(id));
+    await clone(place, { ...base, refs: await refsOf(base.mirror, place.signal), branch: source?.branch ?? null, uncommitted });
+    if (!isMounted) await dissociate(place);
+    return uncommitted?.notes ?? [];
+  }
+
+  async #authorOf(tenantId: string, { createdBy }: SessionRecord, origin: Origin | null): Promise<Author> {
+    const { storage, isDevelopment } = this.#options;
+    const own = (key: string) => (isDevelopment && origin?.kind === "folder" ? userSetting(origin.location, key) : null);
+    const [name, email, member] = await Promise.all([own("user.name"), own("user.email"), readMember(storage, tenantId, createdBy)]);
+    const address = member?.email || createdBy;
+    return { name: name ?? address, email: email ?? address };
+  }
+}
