@@ -12,6 +12,7 @@ const FILES = await Promise.all([
   import("./commands/sessions.ts"),
   import("./commands/rewind.ts"),
   import("./commands/session-changes.ts"),
+  import("./commands/repositories.ts"),
   import("./commands/projects.ts"),
   import("./commands/files.ts"),
   import("./commands/uploads.ts"),

@@ -20,6 +20,7 @@ import { NETWORK_MUTANTS } from "./network-mutants.ts";
 import { NOTIFICATION_MUTANTS } from "./notification-mutants.ts";
 import { OUTLIVING_MUTANTS } from "./outliving-mutants.ts";
 import { OUTPUT_MUTANTS } from "./output-mutants.ts";
+import { REGISTRATION_MUTANTS } from "./registration-mutants.ts";
 import { REST_MUTANTS } from "./rest-mutants.ts";
 import { ROOM_MUTANTS } from "./room-mutants.ts";
 import { SEARCH_MUTANTS } from "./search-mutants.ts";
@@ -54,6 +55,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...JOB_MUTANTS,
   ...JOURNAL_MUTANTS,
   ...WEBHOOK_MUTANTS,
+  ...REGISTRATION_MUTANTS,
   ...ROOM_MUTANTS,
   ...TENANT_MUTANTS,
   ...GATEWAY_LIST_MUTANTS,

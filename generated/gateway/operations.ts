@@ -2748,7 +2748,7 @@ export interface RepositoriesOperations<Call> {
   /**
    * Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
    * `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
-   * registered already.
+   * registered already, or if the tenant has `repositories` of them.
    */
   readonly create: (input: RepositoriesCreateInput, call: Call) => Promise<RepositoriesCreateResult>;
 
@@ -2769,7 +2769,7 @@ export interface RepositoriesOperations<Call> {
 }
 
 export interface FoldersOperations<Call> {
-  /** Lists folders on the gateway's machine, from which the tenant may register repositories. */
+  /** Lists folders on the gateway's machine, from which the tenant may register repositories. Fails with `FORBIDDEN` for others. */
   readonly list: (input: FoldersListInput, call: Call) => Promise<FoldersListResult>;
 }
 

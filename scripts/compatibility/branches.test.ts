@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { Layout } from "../../server/core/storage/layout.ts";
-import { SessionBranches } from "../../server/features/integrations/github/session-branches.ts";
+import { SessionBranches } from "../../server/features/repositories/origins/session-branches.ts";
 import { RELEASED } from "./releases.ts";
 
 test("a session keeps the branches that are stored in format 1", async () => {

@@ -6,6 +6,8 @@ export const SMALL: ReadonlySet<string> = new Set([
   ...["budget", "file_totals", "flags", "progress", "session", "sqlite_sequence"],
   // Things that people set up, one by one.
   ...["api_keys", "automations", "integrations", "mail_domains", "roles", "room_agents", "sign_in_providers", "tenants", "webhooks"],
+  // At most `repositories` rows.
+  "repositories",
   // Read by owner, who has at most `mcpServers` rows, and as a whole by an export.
   "sqlite_autoindex_mcp_servers_2",
   // Read by member, who has at most `personalCredentials` rows.
@@ -48,6 +50,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/features/integrations/conversations/conversation-store.ts: last_seq > shown_seq",
       "server/features/integrations/conversations/conversation-store.ts: DELETE FROM conversation_messages",
       "server/sessions/session-store.ts: 'cloning' OR",
+      "server/sessions/session-store.ts: GROUP BY source",
       "server/core/jobs/job-store.ts: owner IS NOT NULL",
       "server/features/audit/retention.ts: DELETE FROM journal",
       "server/features/rooms/room-logs.ts: AS isUnpruned",

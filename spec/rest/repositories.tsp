@@ -50,7 +50,7 @@ model Repository {
   @maxValue(100)
   progress?: int32;
 
-  /** Reason why mirroring has failed. */
+  /** Reason why mirroring has failed. If the state is `ready`: why the mirror could not be brought up to date. */
   message?: ErrorMessage;
 
   /** Branch that sessions begin from by default. Absent while it is unknown. */
@@ -157,7 +157,7 @@ interface Repositories {
   /**
    * Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
    * `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
-   * registered already.
+   * registered already, or if the tenant has `repositories` of them.
    */
   @post
   @permission(Permission.integrationManage)
@@ -202,7 +202,7 @@ interface Repositories {
 @route("/api/v1/folders")
 @tag("Repositories")
 interface Folders {
-  /** Lists folders on the gateway's machine, from which the tenant may register repositories. */
+  /** Lists folders on the gateway's machine, from which the tenant may register repositories. Fails with `FORBIDDEN` for others. */
   @get
   @permission(Permission.integrationManage)
   @raises(ErrorCode.NOT_FOUND)
@@ -212,4 +212,10 @@ interface Folders {
     /** Absolute path of the folder whose folders are listed. Without it, the tenant's roots are listed: none if it may register no folders. */
     @query @minLength(1) @maxLength(4096) path?: string,
   ): FolderPage | Problem;
+}
+
+@requirements("rest-v2")
+enum RepositoryRules {
+  /** Registering a URL with a password, or one for SSH, fails with `INVALID_MESSAGE` and stores nothing. */
+  `REST-REPOSITORY-1`,
 }

@@ -87,6 +87,7 @@ test("an empty environment starts dev mode on a loopback address", () => {
     encryptionKeys: [],
     integrationNetworks: ["127.0.0.0/8", "::1"],
     webhookNetworks: ["127.0.0.0/8", "::1"],
+    repositoryRoots: [],
     operators: null,
     concordance: null,
     concordanceAgentKey: null,

@@ -2528,7 +2528,7 @@ export class RepositoriesRest {
   /**
    * Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
    * `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
-   * registered already.
+   * registered already, or if the tenant has `repositories` of them.
    *
    * Requires `integration:manage`. `POST /api/v1/repositories`.
    */
@@ -2582,7 +2582,7 @@ export class FoldersRest {
   }
 
   /**
-   * Lists folders on the gateway's machine, from which the tenant may register repositories.
+   * Lists folders on the gateway's machine, from which the tenant may register repositories. Fails with `FORBIDDEN` for others.
    *
    * Requires `integration:manage`. `GET /api/v1/folders`.
    */

@@ -4440,7 +4440,7 @@ export interface Repository {
   state: "mirroring" | "ready" | "failed";
   /** Progress of mirroring in percent. */
   progress?: number;
-  /** Reason why mirroring has failed. */
+  /** Reason why mirroring has failed. If the state is `ready`: why the mirror could not be brought up to date. */
   message?: ErrorMessage;
   /** Branch that sessions begin from by default. Absent while it is unknown. */
   defaultBranch?: string;

@@ -3,6 +3,7 @@ import { type Config, ConfigError, readConfig } from "../../../core/config/envir
 import { checkAgents } from "./check-agents.ts";
 import { checkDisk } from "./check-disk.ts";
 import { checkPort } from "./check-port.ts";
+import { checkRepositoryRoots } from "./check-repository-roots.ts";
 import { checkRooms } from "./check-rooms.ts";
 import { checkSandbox } from "./check-sandbox.ts";
 import { checkIssuers, checkStore } from "./check-services.ts";
@@ -35,6 +36,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     checkAgents(config.agentsFile, env),
     checkSandbox(config),
     checkRooms(config.roomsFile),
+    checkRepositoryRoots(config.repositoryRoots),
     // Without CONCORDANCE_URL, a cluster keeps its configuration in its database.
     cluster !== null && config.concordance === null ? [] : checkStore(config),
     checkDisk(config.dataDir),

@@ -1959,7 +1959,7 @@ class RepositoriesOperations:
     ) -> Versioned[Repository]:
         """Registers a repository, and begins to mirror it. A folder requires development mode, or a real path below a root that
         `REPOSITORY_ROOTS` gives to the tenant; otherwise the request fails with `FORBIDDEN`. Fails with `CONFLICT` if the location is
-        registered already.
+        registered already, or if the tenant has `repositories` of them.
 
         `POST /api/v1/repositories`. Requires `integration:manage`.
 
@@ -2176,7 +2176,7 @@ class FoldersOperations:
         cursor: Optional[Cursor] = None,
         path: Optional[str] = None,
     ) -> FolderPage:
-        """Lists folders on the gateway's machine, from which the tenant may register repositories.
+        """Lists folders on the gateway's machine, from which the tenant may register repositories. Fails with `FORBIDDEN` for others.
 
         `GET /api/v1/folders`. Requires `integration:manage`.
 

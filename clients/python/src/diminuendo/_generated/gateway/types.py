@@ -5754,7 +5754,7 @@ class Repository(TypedDict):
     progress: NotRequired[int]
     """Progress of mirroring in percent."""
     message: NotRequired[ErrorMessage]
-    """Reason why mirroring has failed."""
+    """Reason why mirroring has failed. If the state is `ready`: why the mirror could not be brought up to date."""
     defaultBranch: NotRequired[str]
     """Branch that sessions begin from by default. Absent while it is unknown."""
     uncommittedFiles: NotRequired[Count]

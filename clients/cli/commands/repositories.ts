@@ -1,0 +1,156 @@
+import { resolve } from "node:path";
+import type { NewRepository, Repository } from "#sdk";
+import { UsageError } from "../arguments.ts";
+import { collect } from "../collect.ts";
+import { command } from "../command.ts";
+import { listing, type Result } from "../output.ts";
+import { COMMON } from "../shared-options.ts";
+import { oneLine } from "../style.ts";
+
+const TEXT_LENGTH = 500;
+const KINDS = ["folder", "git", "github", "gitlab", "gitea"] as const;
+const SERVICES: Readonly<Record<string, NewRepository["kind"]>> = {
+  "github.com": "github",
+  "gitlab.com": "gitlab",
+  "gitea.com": "gitea",
+  "codeberg.org": "gitea",
+};
+/** The beginning of a URL, or of an address for SSH. */
+const REMOTE = /^([a-z][a-z+]+:\/\/|[\w.-]+@[\w.-]+:)/i;
+
+const SETTINGS = {
+  name: { type: "string", value: "NAME", about: "display name (default: the last part of the location)" },
+  credential: { type: "string", value: "NAME", about: "credential with a token for the server, or with USER:PASSWORD" },
+  setup: { type: "string", value: "COMMAND", about: "command that runs in each new clone, for example npm ci" },
+  copy: { type: "string", value: "PATTERN", about: "ignored files of a folder that clones get; repeat it for several", multiple: true },
+} as const;
+
+export const COMMANDS = [
+  command({
+    name: "repositories list",
+    about: "list the repositories of the tenant",
+    example: "diminuendo repositories list",
+    options: COMMON,
+    async run({ rest }) {
+      const found = await collect(rest.repositories.list());
+      const rowOf = (each: Repository) => [each.id, line(each.name), each.kind, stateOf(each), line(each.location)];
+      return listing(
+        found,
+        ["ID", "NAME", "KIND", "STATE", "LOCATION"],
+        rowOf,
+        "No repositories. Add one with: diminuendo repositories add .",
+      );
+    },
+  }),
+  command({
+    name: "repositories add",
+    about: "register a folder on the gateway's machine, or the URL of a repository",
+    example: 'diminuendo repositories add . --setup "npm ci" --copy .env',
+    arguments: [{ name: "LOCATION" }],
+    options: {
+      kind: { type: "string", value: "KIND", about: "folder, git, github, gitlab or gitea (default: by the location)", choices: KINDS },
+      ...SETTINGS,
+      ...COMMON,
+    },
+    async run({ args: [given], options: { kind = kindOf(given), name, credential, setup, copy }, rest }) {
+      const { body } = await rest.repositories.create({
+        body: {
+          kind,
+          location: kind === "folder" ? resolve(given) : given,
+          ...(name !== undefined && { name }),
+          ...(credential !== undefined && { credential }),
+          ...(setup !== undefined && { setupCommand: setup }),
+          ...(copy.length > 0 && { copyFiles: copy }),
+        },
+      });
+      return {
+        json: body,
+        note: `Registered ${line(body.name)}. See its state with: diminuendo repositories show ${body.id}`,
+        text: body.id,
+      };
+    },
+  }),
+  command({
+    name: "repositories show",
+    about: "show a repository, and the state of its mirror",
+    example: "diminuendo repositories show $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [repositoryId], rest }) {
+      return details((await rest.repositories.read({ repositoryId })).body);
+    },
+  }),
+  command({
+    name: "repositories update",
+    about: "change a repository",
+    details: "An empty value removes the credential, the command or the patterns.",
+    example: 'diminuendo repositories update $ID --setup "npm ci"',
+    arguments: [{ name: "ID" }],
+    options: { ...SETTINGS, ...COMMON },
+    async run({ args: [repositoryId], options: { name, credential, setup, copy }, rest }) {
+      const patterns = copy.filter((pattern) => pattern !== "");
+      const body = {
+        ...(name !== undefined && { name }),
+        ...(credential !== undefined && { credential: credential || null }),
+        ...(setup !== undefined && { setupCommand: setup || null }),
+        ...(copy.length > 0 && { copyFiles: patterns.length > 0 ? patterns : null }),
+      };
+      if (Object.keys(body).length === 0) throw new UsageError("Give at least one of --name, --credential, --setup and --copy.");
+      return details((await rest.repositories.update({ repositoryId, body })).body);
+    },
+  }),
+  command({
+    name: "repositories branches",
+    about: "list the branches of a repository",
+    example: "diminuendo repositories branches $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [repositoryId], rest }) {
+      const found = await collect(rest.repositories.branches({ repositoryId }));
+      return listing(found, ["COMMIT", "NAME"], ({ name, commit }) => [commit, line(name)], "The repository has no commits yet.");
+    },
+  }),
+  command({
+    name: "repositories remove",
+    about: "remove a repository from the gateway; its folder or server stays as it is",
+    details: "Its sessions keep their clones, but can no longer fetch, push or deliver.",
+    example: "diminuendo repositories remove $ID",
+    arguments: [{ name: "ID" }],
+    options: COMMON,
+    async run({ args: [repositoryId], rest }) {
+      await rest.repositories.delete({ repositoryId });
+      return { json: { id: repositoryId, deleted: true }, note: "Removed the repository." };
+    },
+  }),
+];
+
+function kindOf(location: string): NewRepository["kind"] {
+  if (!REMOTE.test(location)) return "folder";
+  return (URL.canParse(location) ? SERVICES[new URL(location).hostname] : undefined) ?? "git";
+}
+
+function stateOf({ state, progress }: Repository): string {
+  return progress === undefined ? state : `${state} ${progress}%`;
+}
+
+function details(repository: Repository): Result {
+  const fields = Object.entries({
+    ID: repository.id,
+    Name: repository.name,
+    Kind: repository.kind,
+    Location: repository.location,
+    State: stateOf(repository),
+    Problem: repository.message,
+    Branch: repository.defaultBranch,
+    Uncommitted: repository.uncommittedFiles,
+    Credential: repository.credential,
+    "Set-up": repository.setupCommand,
+    Copies: repository.copyFiles?.join(", "),
+  });
+  const lines = fields.flatMap(([label, value]) => (value === undefined ? [] : `${label.padEnd(13)}${line(String(value))}`));
+  return { json: repository, text: lines.join("\n") };
+}
+
+function line(text: string): string {
+  return oneLine(text, TEXT_LENGTH);
+}

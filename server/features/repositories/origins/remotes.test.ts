@@ -1,0 +1,134 @@
+import { execFile } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { mkdir, readdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { expect, onTestFinished, test } from "vitest";
+import { createLogger } from "../../../core/observability/logger.ts";
+import { restrictedRequest } from "../../../core/security/restricted-fetch.ts";
+import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { commitFiles, createRepository, GitServer, git } from "../../../test/fixtures/git-repository.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { GitProxy } from "./git-proxy.ts";
+import { Mirrors } from "./mirrors.ts";
+import type { Origin } from "./origin.ts";
+import { type Remote, Remotes } from "./remotes.ts";
+
+const TOKEN = "token-of-the-tenant";
+
+async function prepared(kind: Origin["kind"], location: string, maxBytes = 2 ** 30) {
+  const folder = await temporaryFolder();
+  const id = randomUUID();
+  const mirror = join(folder, "mirrors", id);
+  const origin: Origin = {
+    tenantId: "acme",
+    id,
+    name: "shop",
+    kind,
+    location,
+    mirror,
+    credential: null,
+    setupCommand: null,
+    copyFiles: [],
+  };
+  const remotes: Remotes = new Remotes({
+    proxy: new GitProxy(join(folder, "git-proxy")),
+    open: restrictedRequest(["127.0.0.1"]),
+    origins: {
+      current: async (given) => given,
+      list: async () => [origin],
+      token: async () => TOKEN,
+      reportRejection: () => undefined,
+      defaultBranchAtGithub: async () => "main",
+    },
+    branches: { add: async () => undefined },
+    refresh: (given) => mirrors.refresh(given),
+    owns: () => true,
+  });
+  const mirrors = new Mirrors({ remotes, queue: new SerialQueue(), log: createLogger("silent"), maxBytes });
+  onTestFinished(() => remotes.close());
+  /** Returns the output of a script, whether or not it fails. */
+  const shell = async ({ environment }: Remote, script: string) => {
+    const env = { PATH: process.env["PATH"], HOME: folder, EMAIL: "ada@example.com", GIT_AUTHOR_NAME: "Ada", GIT_COMMITTER_NAME: "Ada" };
+    return (await promisify(execFile)("sh", ["-c", `exec 2>&1; ${script}; true`], { cwd: folder, env: { ...env, ...environment } })).stdout;
+  };
+  return { origin, remotes, mirrors, shell };
+}
+
+test("a session pushes its own branch only, and one of the GitHub integration all but the default branch", async () => {
+  const server = await GitServer.start({ password: TOKEN });
+  const { origin, remotes, shell } = await prepared("gitea", await server.add("acme/shop"));
+  const refs = () => git(server.pathOf("acme/shop"), "for-each-ref", "--format=%(refname) %(subject)");
+  await git(server.pathOf("acme/shop"), "config", "receive.advertisePushOptions", "true");
+  const remote = await remotes.forSession(origin, "session", "own");
+  await shell(remote, `git clone -q ${remote.url} work; git -C work commit --allow-empty -m Work`);
+  for (const refspec of ["HEAD:main", ":main", "HEAD:refs/tags/own", "HEAD:refs/heads/own HEAD:refs/heads/other"]) {
+    expect(await shell(remote, `git -C work push origin ${refspec}`), refspec).toContain("can push only its own branch");
+  }
+  expect(await shell(remote, "git -C work push -o merge origin HEAD:own")).toContain("cannot push with options");
+  expect(await refs()).toBe("refs/heads/main First commit");
+  await shell(remote, "git -C work push origin HEAD:own");
+
+  const older = await remotes.forSession({ ...origin, id: null }, "older", null);
+  expect(await shell(older, "git -C work push origin HEAD:main; git -C work push origin HEAD:other")).toContain("the default branch main");
+  expect(await refs()).toBe("refs/heads/main First commit\nrefs/heads/other Work\nrefs/heads/own Work");
+});
+
+test("a neighbour on the server is asked without the token, and transfers of LFS hide it", async () => {
+  const server = await GitServer.start({ password: TOKEN });
+  const { origin, remotes, shell } = await prepared("gitea", await server.add("acme/shop"));
+  const output = await remotes.forGateway(origin, (remote) => shell(remote, `git ls-remote ${server.url}/acme/secrets.git`));
+  expect(output).toContain("needs a credential");
+  expect(server.arrived).toEqual([{ path: "/acme/secrets.git/info/refs", authorization: undefined }]);
+
+  server.intercept = ({ url = "", headers: { authorization } }, response) => {
+    const download = { href: `${server.url}/content`, header: { Authorization: authorization } };
+    response.end(url === "/content" ? "large file" : JSON.stringify({ objects: [{ oid: "1", size: 10, actions: { download } }] }));
+    return true;
+  };
+  const { gitProxy, secrets } = await remotes.forSession(origin, "session", "own");
+  const url = `http://127.0.0.1:${gitProxy?.port}/git/${secrets[0]}/acme/shop.git/info/lfs/objects/batch`;
+  const batch = await (await fetch(url, { method: "POST", body: JSON.stringify({ operation: "download" }) })).text();
+  const login = btoa(`oauth2:${TOKEN}`);
+  expect(batch).not.toContain(login);
+  expect(await (await fetch(JSON.parse(batch).objects[0].actions.download.href)).text()).toBe("large file");
+  expect(server.arrived.at(-1)).toEqual({ path: "/content", authorization: `Basic ${login}` });
+});
+
+test("the session of a folder fetches its new commits, and cannot push", async () => {
+  const folder = await createRepository();
+  const { origin, remotes, shell } = await prepared("folder", folder);
+  const remote = await remotes.forSession(origin, "session", "own");
+  await shell(remote, `git clone -q ${remote.url} work`);
+  const commit = await commitFiles(folder, { "new.txt": "" });
+  expect(await shell(remote, "cd work; git -c protocol.version=0 fetch -q; git rev-parse origin/main")).toBe(`${commit}\n`);
+  expect(await shell(remote, "git -C work push origin HEAD:own")).toContain("can only be fetched");
+});
+
+test("a mirror has no stash, survives a killed git, and keeps dropped history when it combines its packs", async () => {
+  const folder = await createRepository();
+  const { origin, mirrors, shell } = await prepared("folder", folder);
+  const dropped = await commitFiles(folder, { "old.txt": "old" });
+  await writeFile(join(folder, "old.txt"), "private");
+  await git(folder, "stash");
+  await mkdir(`${origin.mirror}.incomplete`, { recursive: true });
+  await Promise.all([mirrors.ready(origin), mirrors.ready(origin)]);
+  expect(await readdir(join(origin.mirror, ".."))).toEqual([origin.id]);
+  await expect(git(origin.mirror, "cat-file", "-e", await git(folder, "rev-parse", "stash"))).rejects.toThrow();
+
+  const addPacks = `cd ${origin.mirror}; for n in $(seq 20); do echo $n | git hash-object -w --stdin | git pack-objects -q objects/pack/pack; done`;
+  await shell({ url: "", environment: {}, secrets: [] }, `${addPacks}; touch refs/heads/main.lock`);
+  await git(folder, "reset", "-q", "--hard", "HEAD~");
+  const commit = await commitFiles(folder, { "new.txt": "new" });
+  await mirrors.refresh(origin);
+  expect(await git(origin.mirror, "rev-parse", "main")).toBe(commit);
+  expect((await readdir(join(origin.mirror, "objects/pack"))).filter((name) => name.endsWith(".pack")).length).toBeLessThan(4);
+  expect(await git(origin.mirror, "show", `${dropped}:old.txt`)).toBe("old");
+});
+
+test("a repository above the size limit leaves no mirror", async () => {
+  const { origin, mirrors } = await prepared("folder", await createRepository(), 100);
+  await expect(mirrors.ready(origin)).rejects.toThrow("is larger than");
+  expect(await mirrors.status(origin)).toMatchObject({ state: "failed" });
+  expect(await readdir(join(origin.mirror, ".."))).toEqual([]);
+});
