@@ -6,7 +6,7 @@ import { type Checkpoint, encodeCheckpoint, OBJECT_ID } from "./checkpoint.ts";
 import { expectSuccess, type Git, GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { readHead } from "./read-head.ts";
-import { fields, MAX_COPIED_BYTES, OWN_GIT, sortOut, toText, untrackedFiles, updateIndex } from "./work-tree.ts";
+import { fields, MAX_COPIED_BYTES, OWN_GIT, sortOut, toBytes, toText, untrackedFiles, updateIndex } from "./work-tree.ts";
 
 const INDEX = `${OWN_GIT}/index`;
 
@@ -33,6 +33,7 @@ export async function snapshot(place: GitPlace, git: Git, signal: AbortSignal): 
   if (!hasConflicts) expectSuccess(staged);
   // No tree can hold conflicts.
   const index = hasConflicts ? await treeOf(git, head, signal) : objectId(staged.output.toString());
+  for (const path of pathsOf(/U/)) if (await isReplaced(workspace, path)) changes.set(path, "D");
   const { stored, special, skipped } = await sortOut(workspace, [...pathsOf(/[^D]/), ...untracked]);
   const deleted = [...pathsOf(/D/), ...special];
   await updateIndex(git, ["--force-remove", "--stdin"], deleted, signal);
@@ -72,6 +73,14 @@ async function changedFiles(git: Git, signal: AbortSignal): Promise<Map<string, 
     if (!changes.has(path)) changes.set(path, kind);
   }
   return changes;
+}
+
+/** Whether a file with a conflict is gone, or a folder has taken its place. Git reports only the conflict. */
+async function isReplaced(workspace: string, bytes: string): Promise<boolean> {
+  const path = toText(bytes);
+  if (toBytes(path) !== bytes) return false;
+  const stats = await statWorkspaceEntry(workspace, path);
+  return stats === null || (stats.isDirectory() && (await statWorkspaceEntry(workspace, `${path}/.git`)) === null);
 }
 
 async function treeOf(git: Git, commit: string | null, signal: AbortSignal): Promise<string> {

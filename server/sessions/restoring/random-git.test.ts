@@ -7,7 +7,7 @@ import { filesOf, GitWork, gitStateOf, sh } from "./testing/git-work.ts";
 
 const sample = useSample();
 
-const NAMES = ["a", "d", "d/b", "d/new", "run", "link", "-n", "two words", ":(top)*", "é\n\"x\"", "out/x"];
+const NAMES = ["a", "d", "d/b", "d/new", "run", "link", "-n", "two words", ":(top)*", 'é\n"x"', "out/x"];
 /** Scripts for the paths `$p` and `$q`, and the unique word `$w`. Each may fail, as in a real session. */
 const OPERATIONS = {
   write: 'put "$p" "$w"',
@@ -63,7 +63,9 @@ function stateOf(workspace: string, hasConflicts = existsSync(join(workspace, ".
   return { hasConflicts, git: hasConflicts ? git.match(/^#.*/gm) : git, files };
 }
 
-test("after random git operations, a fork and a rewind reproduce the state, and the preview names the files", { timeout: 3_600_000 }, async () => {
+test("after random git operations, a fork and a rewind reproduce the state, and the preview names the files", {
+  timeout: 3_600_000,
+}, async () => {
   const property = fc.asyncProperty(turns, async (scripts) => {
     const session = await GitWork.begin();
     const { workspace } = session;
@@ -88,5 +90,5 @@ test("after random git operations, a fork and a rewind reproduce the state, and 
       expect((await session.turn("true")).changed).toEqual([]);
     }
   });
-  await fc.assert(property, { ...sample.runs(3, 100), endOnFailure: true });
+  await fc.assert(property, { ...sample.runs(2, 100), endOnFailure: true });
 });

@@ -54,6 +54,15 @@ test("ignored data stays when a turn has committed or moved it, and a folder tha
   expect(sh(session.workspace, "git status --porcelain; cat moved/results")).toBe("?? moved/\nresults\n");
 });
 
+test("a state in which a folder has replaced a file with a conflict is restored", async () => {
+  const session = await GitWork.begin();
+  await session.turn(`echo 1 > a; git commit -qam One; git branch other; echo 2 > a; git commit -qa --amend -m Two
+    git merge other || true; rm a; mkdir a; echo inner > a/inner`);
+  const before = filesOf(session.workspace);
+  expect(await session.rewind(await session.turn("git add -A; git commit -qm Merged; rm -r a"))).toHaveProperty("checkpoint");
+  expect([filesOf(session.workspace), sh(session.workspace, "git log -1 --format=%s")]).toEqual([before, "Two\n"]);
+});
+
 test("a rewind deletes the repository that a rewound turn has created", async () => {
   const session = await GitWork.begin("echo notes > notes");
   const first = await session.turn("echo more >> notes");

@@ -91,7 +91,9 @@ export class RewindService {
     }
     const workspace = workspaceOf(layout, session.record);
     const scope =
-      typeof repository?.target === "object" ? await CheckpointScope.read(repository.store.git, workspace, repository.target, repository.present) : null;
+      typeof repository?.target === "object"
+        ? await CheckpointScope.read(repository.store.git, workspace, repository.target, repository.present)
+        : null;
     await scope?.keepOlderFiles(start.ts - CLOCK_LAG_MS, restored);
     return { workspace, files, repository, scope, unversioned: await countUnversionedChanges(query) };
   }
