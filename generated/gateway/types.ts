@@ -738,6 +738,8 @@ export interface Archive {
   events?: DurableEvent[];
   /** Projects. */
   projects?: Project[];
+  /** Registered repositories. */
+  repositories?: ArchivedRepository[];
   /** Uploaded files. Their content is in the entries `files/{hash}`. */
   files?: ArchivedFile[];
   /** Skills. Their files are in the entries `skills/{id}.zip`. */
@@ -862,6 +864,25 @@ export interface ArchivedMember {
   /** Email address. Absent if the gateway does not know it. */
   email?: string;
   role: RoleName;
+}
+
+/** A registered repository in an archive, without its mirror and its credential. */
+export interface ArchivedRepository {
+  id: RepositoryId;
+  /** See `RepositoryKind`. */
+  kind: "folder" | "git" | "github" | "gitlab" | "gitea";
+  /** Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password. */
+  location: string;
+  /** Display name. By default the last part of `location`. */
+  name?: RepositoryTitle;
+  /** Command that runs in each new clone before its first turn, such as `npm ci`. */
+  setupCommand?: SetupCommand;
+  /** Ignored files of a folder that each new clone gets, such as `.env`. */
+  copyFiles?: CopyFiles;
+  /** User who registered the repository. */
+  createdBy: UserId;
+  /** Time of the registration. */
+  createdAt: Instant;
 }
 
 /** A custom role in an archive. */
@@ -7213,7 +7234,7 @@ export interface TransferEntryData {
 }
 
 /** Kind of the items that are exported or imported. New versions of the gateway add kinds. */
-export type TransferKind = string | "sessions" | "projects" | "files" | "skills" | "automations" | "settings" | "roles" | "rooms";
+export type TransferKind = string | "sessions" | "projects" | "files" | "skills" | "automations" | "settings" | "roles" | "rooms" | "repositories";
 
 /** A bad entry of an archive, or an item that needs attention. */
 export interface TransferProblem {

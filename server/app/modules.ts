@@ -115,7 +115,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     rooms,
     // The last one that sweeps, because moving files to a bucket can take long.
     use("files", uploadsModule, parts.uploads, people.permissionsOf),
-    use("imports", transfersModule, parts, people, settings, automations, rooms, skills, shared?.sessionStore ?? null),
+    use("imports", transfersModule, parts, people, settings, automations, rooms, skills, repositories, shared?.sessionStore ?? null),
     settings,
     tenants,
     gateways,

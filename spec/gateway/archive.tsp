@@ -20,6 +20,9 @@ model Archive {
   /** Projects. */
   projects?: Project[];
 
+  /** Registered repositories. */
+  repositories?: ArchivedRepository[];
+
   /** Uploaded files. Their content is in the entries `files/{hash}`. */
   files?: ArchivedFile[];
 
@@ -165,6 +168,18 @@ model ArchivedBaselineFile {
 
   /** Position of the content in the session's entry `baseline`; null if the content is not stored. */
   offset: Count | null;
+}
+
+/** A registered repository in an archive, without its mirror and its credential. */
+model ArchivedRepository {
+  id: RepositoryId;
+  ...OmitProperties<NewRepository, "credential">;
+
+  /** User who registered the repository. */
+  createdBy: UserId;
+
+  /** Time of the registration. */
+  createdAt: Instant;
 }
 
 /** An uploaded file in an archive. */

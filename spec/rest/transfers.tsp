@@ -37,6 +37,7 @@ union TransferKind {
   settings: "settings",
   roles: "roles",
   rooms: "rooms",
+  repositories: "repositories",
 }
 
 /** Numbers of the items of one kind. */
@@ -154,7 +155,7 @@ model Transfer {
 
 /** Extent of an export. */
 enum ExportExtent {
-  /** Sessions, projects, files, skills, automations, settings, roles, definitions of rooms, and the names of members and credentials. */
+  /** Sessions, repositories, projects, files, skills, automations, settings, roles, rooms, and the names of members and credentials. */
   tenant,
 
   /** All sessions, with their events, workspaces, versions of files and settings. */

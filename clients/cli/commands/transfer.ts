@@ -27,7 +27,7 @@ export const COMMANDS = [
     name: "export",
     about: "write the tenant, or sessions, to a ZIP archive",
     details:
-      "The archive has sessions with their files, projects, uploads, skills, automations, settings, roles and rooms, but no credentials. " +
+      "The archive has sessions with their files, repositories, projects, uploads, skills, automations, settings, roles and rooms, but no credentials. " +
       "The exit code is 1 if something was left out because of an error.",
     example: "diminuendo export tenant.zip",
     arguments: [{ name: "FILE" }],

@@ -11,7 +11,7 @@ import type { ArchiveExport } from "./archive/archive-export.ts";
 import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import type { PackedCheckpoints } from "./archive/session-export.ts";
 import { packCheckpoints } from "./exported-checkpoints.ts";
-import { PARTS } from "./parts/all-parts.ts";
+import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
 import type { ExportContext } from "./parts/archive-part.ts";
 import { credentialNames, memberList } from "./parts/people.ts";
 import { requireExporting } from "./transfer-access.ts";
@@ -34,9 +34,10 @@ export async function runExport(input: ExportInput, run: TransferRun): Promise<S
   const path = join(folder, "archive.zip");
   const written = await withArchiveThread<ArchiveExport, { bytes: number; contentHash: string }>({ exportTo: path }, run, async (call) => {
     const context = { ...run, call, what, sessionIds: await exportSessions(input, { ...run, call }) };
-    for (const [index, part] of PARTS.entries()) {
+    const parts = [...FIRST_PARTS, ...PARTS];
+    for (const [index, part] of parts.entries()) {
       if (what !== "tenant" && part.name !== "settings") continue;
-      progress(SESSIONS_DONE + ((PARTS_DONE - SESSIONS_DONE) * index) / PARTS.length, `Exporting ${part.name}`);
+      progress(SESSIONS_DONE + ((PARTS_DONE - SESSIONS_DONE) * index) / parts.length, `Exporting ${part.name}`);
       const items = await part.export(context);
       tally.count(part.name, "done", items.length);
       await call("addList", part.name, items);

@@ -7,7 +7,7 @@ import { listEntry, sessionEntries } from "./archive/archive-format.ts";
 import type { ArchiveImport, ImportRequest, SessionBatch } from "./archive/archive-import.ts";
 import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import { ImportedItems } from "./imported-items.ts";
-import { PARTS } from "./parts/all-parts.ts";
+import { FIRST_PARTS, PARTS } from "./parts/all-parts.ts";
 import { type ArchivePart, type ImportContext, isInCatalogue, readList } from "./parts/archive-part.ts";
 import { suggestions } from "./parts/people.ts";
 import { placeSessions, removeUnregistered } from "./session-placement.ts";
@@ -52,6 +52,7 @@ export async function runImport(input: ImportInput, run: TransferRun): Promise<S
         projects: new Set(),
         knownEntries: [],
       };
+      for (const part of FIRST_PARTS) await importPart(part, context, items, () => progress(0, `Importing ${part.name}`));
       const sessionIds = await importSessions(context, items, shared).catch(async (error: unknown) => {
         await removeUnregistered(run, tenantId);
         throw error;

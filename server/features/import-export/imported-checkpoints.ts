@@ -3,6 +3,7 @@ import { rm, writeFile } from "node:fs/promises";
 import type { Readable } from "node:stream";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ArchivedCheckpoints } from "../../../generated/gateway/types.ts";
+import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { adoptSessionBranch } from "../../sessions/git/adopt-branch.ts";
 import { expectSuccess, type Git, GitError } from "../../sessions/git/git.ts";
 import { isSessionBranch, sessionBranch } from "../../sessions/git/session-branch.ts";
@@ -16,14 +17,13 @@ import type { TransferRun } from "./transfer-services.ts";
 /** Drops the source of an imported session unless the tenant has that repository. Gives the session its own branch. */
 export async function withOwnSource(
   session: ReadSession,
-  { storage, tenantId, tally, repositoryIds }: ImportContext,
+  { repositories, tenantId, tally, repositoryIds }: ImportContext,
 ): Promise<ReadSession> {
   const { record, originalId } = session;
   if (!record?.source) return session;
   const repositoryId = repositoryIds.get(record.source.repositoryId) ?? record.source.repositoryId;
-  const sql = "SELECT kind FROM repositories WHERE id = ?";
-  const [row] = await storage.query<{ kind: string }>({ kind: "registry", tenantId }, sql, [repositoryId]);
-  if (row === undefined) {
+  const repository = await repositories.store.read(tenantId, repositoryId);
+  if (repository === null) {
     const message = "The repository of the session is not registered here. The session keeps its history, but cannot push or deliver it.";
     tally.warn({ entry: sessionEntries(originalId ?? record.id).session }, message);
     return { ...session, record: { ...record, source: null } };
@@ -31,7 +31,7 @@ export async function withOwnSource(
   // The session may push to its branch, so an archive must not choose one, and a copy must not share that of its original.
   const isOwn = isSessionBranch(record.source.branch) && record.source.branch.endsWith(record.id.slice(0, 8));
   const branch = isOwn ? record.source.branch : sessionBranch(record.name, record.id);
-  return { ...session, record: { ...record, source: { ...record.source, repositoryId, kind: row.kind, branch } } };
+  return { ...session, record: { ...record, source: { ...record.source, repositoryId, kind: repository.kind, branch } } };
 }
 
 /** Restores the repository of an imported session whose folder is in place. Its next turn sets the clone up. Reports a bad pack. */
@@ -49,7 +49,8 @@ export async function restoreRepository({ originalId, id, record, checkpoints }:
   } finally {
     if (checkpoints !== undefined) await rm(pack, { force: true });
   }
-  if ((record.source ?? record.repository)?.state === "ready") await writeFile(layout.pendingSetup(id), "");
+  if ((record.source ?? record.repository)?.state !== "ready") return;
+  if ((await statWorkspaceEntry(layout.workspace(id), ".git/HEAD")) !== null) await writeFile(layout.pendingSetup(id), "");
 }
 
 async function unpack(record: SessionRecord, { ids, current, base }: ArchivedCheckpoints, pack: string, run: TransferRun): Promise<void> {

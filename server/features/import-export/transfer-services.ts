@@ -12,6 +12,7 @@ import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
 import type { SessionOperation } from "../../sessions/owners/owner-calls.ts";
 import type { SessionDirectory } from "../../sessions/session-directory.ts";
 import type { Automations } from "../automations/automations.ts";
+import type { RepositoryRegistry } from "../repositories/registration.ts";
 import type { RoomTransfer } from "../rooms/room-transfer.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import type { SkillsService } from "../skills/skills-service.ts";
@@ -37,6 +38,7 @@ export interface TransferServices {
   readonly roles: Pick<RoleStore, "list" | "read" | "write">;
   readonly rooms: RoomTransfer;
   readonly skills: Pick<SkillsService, "list" | "archiveOf" | "create" | "enable">;
+  readonly repositories: RepositoryRegistry;
   readonly automations: Pick<Automations["stores"], "automations" | "webhooks">;
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;

@@ -2,6 +2,7 @@ import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Automations } from "../automations/automations.ts";
+import type { RepositoryRegistry } from "../repositories/registration.ts";
 import type { RoomDirectory } from "../rooms/room-directory.ts";
 import { RoomTransfer } from "../rooms/room-transfer.ts";
 import type { Settings } from "../settings/settings-module.ts";
@@ -21,6 +22,7 @@ export function transfersModule(
   { automations }: { automations: Automations },
   { rooms }: { rooms: RoomDirectory },
   { skills }: { skills: SkillsService },
+  { registry }: { registry: RepositoryRegistry },
   sharedStore: (() => Promise<SessionStore>) | null,
 ) {
   const services: TransferServices = {
@@ -40,6 +42,7 @@ export function transfersModule(
     roles,
     rooms: new RoomTransfer(gateways, rooms),
     skills,
+    repositories: registry,
     automations: automations.stores,
     now,
   };

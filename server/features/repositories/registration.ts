@@ -7,6 +7,13 @@ import { permittedHost } from "../../core/security/restricted-fetch.ts";
 import type { FolderAccess } from "./folders/folder-access.ts";
 import { checkRepositoryFolder } from "./origins/folder-check.ts";
 import { serverLocation, withoutEnding } from "./origins/git-address.ts";
+import type { RepositorySettings, RepositoryStore } from "./origins/repository-store.ts";
+
+/** The registered repositories, for other modules. */
+export interface RepositoryRegistry {
+  readonly store: Pick<RepositoryStore, "read" | "all" | "insert">;
+  readonly registration: Registration;
+}
 
 /** Checks what a repository is registered with. */
 export class Registration {
@@ -42,10 +49,8 @@ export function defaultName(location: string): string {
 }
 
 /** Rejects settings that a kind of repository cannot use. @throws GatewayError INVALID_MESSAGE */
-export function checkSettings(
-  kind: NewRepository["kind"],
-  { credential, copyFiles }: { readonly credential?: string | null; readonly copyFiles?: readonly string[] | null },
-): void {
+export function checkSettings(kind: NewRepository["kind"], { credential, setupCommand, copyFiles }: Partial<RepositorySettings>): void {
+  if (setupCommand?.includes("\0")) throw invalidField("/setupCommand", "must not contain a null character");
   if (kind === "folder" && credential != null) throw invalidField("/credential", "must be omitted for a folder");
   if (kind !== "folder" && copyFiles != null && copyFiles.length > 0)
     throw invalidField("/copyFiles", "must be omitted except for a folder");

@@ -15,7 +15,7 @@ import { FoldersOperations } from "./folders/folders-operations.ts";
 import { createOriginParts } from "./origins/origin-parts.ts";
 import type { OriginsOptions } from "./origins/origins.ts";
 import { PullRequestsOperations } from "./pull-requests/pull-requests-operations.ts";
-import { Registration } from "./registration.ts";
+import { Registration, type RepositoryRegistry } from "./registration.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
 
 /** Serves the repositories of tenants, the clones of sessions, and the way back of their work. */
@@ -48,6 +48,7 @@ export function repositoriesModule(
   return {
     folders,
     repositories: clones.service,
+    registry: { store, registration },
     operations: {
       repositories: new RepositoriesOperations({ store, registration, origins, mirrors, removal, hasCredential, now }),
       folders: new FoldersOperations(folders),
@@ -70,5 +71,5 @@ export function repositoriesModule(
       await clones.closeTenant(tenantId);
       await mirrors.stop((origin) => origin.tenantId === tenantId);
     },
-  } satisfies Module & { folders: FolderAccess; repositories: SessionRepositories };
+  } satisfies Module & { folders: FolderAccess; registry: RepositoryRegistry; repositories: SessionRepositories };
 }

@@ -6,7 +6,7 @@ import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
 import { hashVersion } from "../../core/request/etag.ts";
-import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import { listed, pageByKey, pageNewestFirst } from "../../core/request/paging.ts";
 import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { isoTime } from "../../core/util/iso-time.ts";
@@ -126,9 +126,8 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
 
   /** @throws GatewayError INVALID_MESSAGE, FORBIDDEN, NOT_FOUND */
   async #check(kind: Origin["kind"], body: RepositoryPatch, { membership }: Call): Promise<void> {
-    const { credential = null, setupCommand } = body;
+    const { credential = null } = body;
     checkSettings(kind, body);
-    if (setupCommand?.includes("\0")) throw invalidField("/setupCommand", "must not contain a null character");
     if (credential === null) return;
     // The caller chooses the server that receives the credential.
     requirePermission(membership, "credential:manage");

@@ -6323,7 +6323,7 @@ export interface TransferEntryData {
 }
 
 /** Kind of the items that are exported or imported. New versions of the gateway add kinds. */
-export type TransferKind = string | "sessions" | "projects" | "files" | "skills" | "automations" | "settings" | "roles" | "rooms";
+export type TransferKind = string | "sessions" | "projects" | "files" | "skills" | "automations" | "settings" | "roles" | "rooms" | "repositories";
 
 /** A bad entry of an archive, or an item that needs attention. */
 export interface TransferProblem {

@@ -39,6 +39,7 @@ export interface SessionBatch {
 
 const VALIDATORS: Readonly<Record<ListName, Validator>> = {
   projects: validators.Project,
+  repositories: validators.ArchivedRepository,
   files: validators.ArchivedFile,
   skills: validators.ArchivedSkill,
   automations: validators.ArchivedAutomation,

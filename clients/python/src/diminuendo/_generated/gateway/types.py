@@ -3638,6 +3638,7 @@ TransferKind: TypeAlias = Union[
     Literal["settings"],
     Literal["roles"],
     Literal["rooms"],
+    Literal["repositories"],
 ]
 """Kind of the items that are exported or imported. New versions of the gateway add kinds."""
 

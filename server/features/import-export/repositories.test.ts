@@ -1,0 +1,117 @@
+import { execFileSync } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { Repository, Session } from "../../../generated/gateway/types.ts";
+import { encodeCheckpoint } from "../../sessions/git/checkpoint.ts";
+import { createRepository, GitServer, git, runShell, shellAgents } from "../../test/fixtures/git-repository.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { archiveOf, type Entries, entriesOf, lines, sessionOf } from "./testing/archives.ts";
+import { countsOf, TransferClient } from "./testing/transfer-client.ts";
+
+const STATE = "git status --porcelain; git log --format=%H; git ls-files --stage; readlink link; ./run.sh; cat .env";
+
+async function started(withTokens = false) {
+  const gateway = await startTestGateway({ withTokens, catalogue: shellAgents(), env: { INTEGRATION_NETWORKS: "127.0.0.1/32" } });
+  const socket = await gateway.connect(withTokens ? "acme~ada" : undefined);
+  const shell = (id: string, command: string) => socket.join(id).then(() => runShell(socket, id, command));
+  return { gateway, shell, ada: new TransferClient(gateway) };
+}
+
+function described(entries: Entries, id: string, fields: object): Entries {
+  const name = `sessions/${id}/session.json`;
+  return { ...entries, [name]: JSON.stringify({ ...JSON.parse(String(entries[name])), ...fields }) };
+}
+
+test("a session moves with its repository, and its next turn has the remote, the author and the set-up", async () => {
+  const [here, there] = [await started(), await started()];
+  const location = await createRepository({ ".gitignore": ".cache/\n", "a.txt": "a\n", "test/node_modules/b.js": "b\n" });
+  const setupCommand = "mkdir -p .cache && echo done >> .cache/setup";
+  const { id: repositoryId } = await here.ada.call("POST", "repositories", { kind: "folder", location, setupCommand });
+  const { id } = await here.ada.call("POST", "sessions", { agentType: "shell", source: { repositoryId } });
+  await here.shell(
+    id,
+    `echo stashed > a.txt; git stash -q; ln -s a.txt link; git add link; git commit -qm Link; echo staged > a.txt; git add a.txt
+     echo changed > a.txt; echo 'echo runs' > run.sh; chmod +x run.sh; mkdir -p .git/info; echo .env >> .git/info/exclude; echo own > .env`,
+  );
+  const state = await here.shell(id, STATE);
+  expect(state).toMatch(/^MM a.txt\n\?\? run.sh\n.*\na.txt\nruns\nown$/s);
+  const { archive, problems, report } = await here.ada.export();
+  expect(problems).toEqual([expect.stringContaining("Only the branch that is checked out is exported, and not: stash.")]);
+
+  const imported = await there.ada.import(archive);
+  expect([imported.problems, countsOf(imported)]).toEqual([[], { sessions: "1 done", repositories: "1 done" }]);
+  expect((await there.ada.export()).report?.contentHash).toBe(report?.contentHash);
+  expect(await there.shell(id, STATE)).toBe(state);
+  expect(await there.shell(id, "cat .cache/setup; git fetch -q origin && git commit -qm More && git rev-list --count HEAD")).toBe(
+    "done\n3",
+  );
+
+  const [copy = ""] = (await there.ada.import(archive, { copyExisting: true })).report?.sessionIds ?? [];
+  const { source } = await there.ada.call<Session>("GET", `sessions/${copy}`);
+  expect(source?.branch).toContain(copy.slice(0, 8));
+  expect(await there.shell(copy, "git branch --show-current")).toBe(source?.branch);
+});
+
+test("a repository that an agent has created keeps its branches and its author, but no hooks", async () => {
+  const { ada, shell } = await started();
+  const { id } = await ada.call("POST", "sessions", { agentType: "shell" });
+  await shell(
+    id,
+    `git init -q -b main; git config user.name Ada; git config user.email ada@example.com; git config alias.run '!true'
+     git commit -q --allow-empty -m One; git branch other; git pack-refs --all; mkdir -p .git/hooks; echo true > .git/hooks/pre-push`,
+  );
+  const { archive } = await ada.export({ what: "session", sessionId: id });
+  expect(Object.keys(await entriesOf(archive)).filter((name) => name.includes("/hooks/"))).toEqual([]);
+  const { report, problems } = await ada.import(archive, { copyExisting: true });
+  expect(problems).toEqual([]);
+  expect(await shell(report?.sessionIds[0] ?? "", "git branch; git config user.name; git config alias.run; true")).toBe(
+    "* main\n  other\nAda",
+  );
+});
+
+test("an archive chooses no credential, forbidden folder, branch or program", async () => {
+  const { gateway, ada } = await started(true);
+  const by = { createdBy: "bob", createdAt: "2025-01-02T03:04:05.678Z" };
+  const server = { id: randomUUID(), kind: "git", location: await (await GitServer.start()).add("site"), credential: "TOKEN", ...by };
+  const folder = { id: randomUUID(), kind: "folder", location: await createRepository(), ...by };
+  const [id, other] = [randomUUID(), randomUUID()];
+  const source = { kind: "git", name: "site", ref: "main", branch: "main", includeUncommitted: false, state: "ready" };
+  const { problems } = await ada.import(
+    await archiveOf({
+      "repositories.jsonl": lines(server, folder),
+      ...described(sessionOf(id, "One"), id, { source: { ...source, repositoryId: server.id } }),
+      ...described(sessionOf(other, "Two"), other, { source: { ...source, repositoryId: folder.id } }),
+      [`sessions/${id}/workspace/.git/config`]: "[user]\n\tname = Bob\n[core]\n\tfsmonitor = ./run\n",
+      [`sessions/${id}/workspace/.git/hooks/pre-commit`]: "./run",
+    }),
+  );
+  expect(problems.filter((line) => line.startsWith("error"))).toEqual([expect.stringContaining("repositories.jsonl:2")]);
+  expect((await ada.items<Repository>("repositories")).map(({ id, credential }) => [id, credential])).toEqual([[server.id, undefined]]);
+  expect((await ada.call<Session>("GET", `sessions/${id}`)).source?.branch).toBe(`diminuendo/one-${id.slice(0, 8)}`);
+  expect(await ada.call("GET", `sessions/${other}`)).not.toHaveProperty("source");
+  const settings = join(gateway.dataDir, "sessions", id, "workspace", ".git");
+  expect([await readdir(settings), await readFile(join(settings, "config"), "utf8")]).toEqual([["config"], "[user]\n\tname = Bob\n"]);
+});
+
+test("a damaged pack, or one that describes too many bytes, costs only the repository", async () => {
+  const { gateway, ada } = await started(true);
+  const cwd = await createRepository({ large: Buffer.alloc(8 * 1024 * 1024) });
+  const pipe = (input: string, ...args: string[]) => execFileSync("git", args, { cwd, input });
+  const blob = await git(cwd, "rev-parse", "HEAD:large");
+  const tree = String(pipe(Array.from({ length: 300 }, (_, name) => `100644 blob ${blob}\t${name}\n`).join(""), "mktree")).trim();
+  const { checkpoint, objects } = encodeCheckpoint({ tree, index: tree, head: null, branch: "main", skipped: [], intended: [] });
+  for (const { bytes } of objects) pipe(String(bytes.subarray(bytes.indexOf(0) + 1)), "hash-object", "-w", "-t", "commit", "--stdin");
+  const current = checkpoint.id;
+  const packs = [Buffer.from("PACK"), pipe(`${current}\n`, "pack-objects", "--revs", "--stdout", "--quiet")];
+  for (const [index, pack] of packs.entries()) {
+    const id = randomUUID();
+    const entries = described(sessionOf(id, "One"), id, { checkpoints: { ids: [current], current } });
+    const { problems } = await ada.import(
+      await archiveOf({ ...entries, [`sessions/${id}/checkpoints.pack`]: pack, [`sessions/${id}/workspace/a.txt`]: "a" }),
+    );
+    expect(problems).toEqual([expect.stringMatching(index === 0 ? /but not its repository/ : /exceeds the maximum/)]);
+    expect(await readdir(join(gateway.dataDir, "sessions", id, "workspace"))).toEqual(["a.txt"]);
+  }
+});

@@ -1,0 +1,55 @@
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { Fork, Session } from "../../../generated/gateway/types.ts";
+import { commitFiles, createRepository, registerRepository, runShell, shellAgents } from "../../test/fixtures/git-repository.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+
+const STATE = "git status --porcelain; git log --format=%H; git ls-files --stage; readlink link; ./run.sh; cat .env";
+
+async function started(files: Record<string, string>) {
+  const gateway = await startTestGateway({ catalogue: shellAgents() });
+  const client = await gateway.connect();
+  const location = await createRepository(files);
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location });
+  const joined = async (path: string, body: object) => {
+    const session = (await (await gateway.request("POST", `/api/v1/${path}`, { body })).json()) as Session;
+    await client.join(session.id);
+    return { ...session, shell: (command: string) => runShell(client, session.id, command) };
+  };
+  const original = await joined("sessions", { agentType: "shell", source: { repositoryId } });
+  const fork = (body: Fork = {}, id = original.id) => joined(`sessions/${id}/fork`, body);
+  const lastSeq = () => client.eventsOf(original.id).at(-1)?.seq ?? 0;
+  return { gateway, location, original, fork, lastSeq };
+}
+
+test("a fork has HEAD, index, modes, links and ignored files as of its event, on its own branch", async () => {
+  const { gateway, original, fork, lastSeq } = await started({ "a.txt": "a\n", "gone.txt": "gone\n" });
+  await original.shell(
+    `ln -s a.txt link; git add link; git commit -qm Link; echo staged > a.txt; git add a.txt; echo changed > a.txt; rm gone.txt
+     echo 'echo runs' > run.sh; chmod +x run.sh; mkdir -p .git/info; echo .env >> .git/info/exclude; echo own > .env`,
+  );
+  const [state, seq] = [await original.shell(STATE), lastSeq()];
+  expect(state).toMatch(/^MM a.txt\n D gone.txt\n\?\? run.sh\n.*\na.txt\nruns\nown$/s);
+  await original.shell("git add -A; git commit -qm Later; echo later > .env");
+  const first = await fork({ seq });
+  const second = await fork({ seq }, first.id);
+  await gateway.request("DELETE", `/api/v1/sessions/${original.id}`);
+  for (const { shell, source, id } of [first, second]) {
+    expect(await shell(STATE)).toBe(state);
+    expect(source?.branch).toContain(id.slice(0, 8));
+    expect(await shell("git branch --show-current; git rev-list --count origin/main")).toBe(`${source?.branch}\n1`);
+  }
+});
+
+test("a fork at an event without a checkpoint does not revert newer commits of the origin", async () => {
+  const { gateway, location, original, fork, lastSeq } = await started({ "a.txt": "a\n", "login.js": "unsafe\n" });
+  await original.shell("echo own >> a.txt");
+  const seq = lastSeq();
+  await commitFiles(location, { "login.js": "safe\n", "login.test.js": "test\n" }, "Fix");
+  await original.shell("git pull -q --ff-only origin main");
+  // A session of an older version has no checkpoints.
+  await rm(join(gateway.dataDir, "sessions", original.id, "checkpoints", "refs", "checkpoints"), { recursive: true });
+  await original.shell("echo later > later.txt");
+  expect(await (await fork({ seq })).shell("git status --porcelain; git log --format=%s")).toBe(" M a.txt\nFirst commit");
+});
