@@ -33,6 +33,8 @@ export async function limitedDownload<Result>(
   const measured = new AbortController();
   const measuring = folder === null ? null : watchSize(folder, maxBytes, tooLarge, measured.signal).catch(() => undefined);
   try {
+    // Otherwise each attempt would add to a mirror that is too large already.
+    if (folder !== null && (await isLarger(folder, maxBytes))) tooLarge.abort();
     const result = await work(AbortSignal.any([signal, limit, tooLarge.signal]));
     if (folder !== null && (await isLarger(folder, maxBytes))) tooLarge.abort();
     tooLarge.signal.throwIfAborted();

@@ -1,10 +1,20 @@
 import { tmpdir } from "node:os";
 import type { Fixture } from "../../../test/endpoints/fixture.ts";
+import type { TestTenant } from "../../../test/endpoints/test-tenant.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
+
+/** A repository whose state no longer changes: listing its branches waits for the mirror. */
+async function mirrored(tenant: TestTenant) {
+  const path = { repositoryId: (await tenant.call("Repositories.create")).id };
+  await tenant.call("Repositories.branches", { path });
+  return { path };
+}
 
 export default {
   config: { repositoryRoots: [{ tenantId: null, path: tmpdir() }] },
   requests: {
     "Repositories.create": async () => ({ body: { kind: "folder", location: await createRepository() } }),
+    "Repositories.list": () => ({}),
+    Repositories: mirrored,
   },
 } satisfies Fixture;
