@@ -67,6 +67,7 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "repository.created",
   "repository.changed",
   "repository.deleted",
+  "pull_request.proposed",
   "mcp_server.changed",
   "mcp_server.deleted",
   "room.changed",

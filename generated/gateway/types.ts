@@ -3722,6 +3722,18 @@ export interface JournalData {
   /** A repository was deleted. */
   "repository.deleted": {
   };
+  /** A commit was proposed in the session's pull request. */
+  "pull_request.proposed": {
+    /** Number of the pull request within its repository. */
+    number: number;
+    commit: GitObjectId;
+    /** Branch with the changes. */
+    head: string;
+    /** Branch that the changes are for. */
+    base: string;
+    /** Whether the pull request was created, and not updated. */
+    isNew: boolean;
+  };
   /** An MCP server was added or replaced. */
   "mcp_server.changed": {
     name: McpServerName;

@@ -323,7 +323,8 @@ interface Checkouts {
   /**
    * Pushes the latest commit of a session's workspace, and creates a pull request for it. Changes that the agent has not committed are not part
    * of it. The commit goes to the branch that is checked out if that is new at GitHub or the session has created it, and otherwise to the
-   * session's branch `diminuendo/…`. Fails with `INVALID_STATE` if there is nothing to push.
+   * session's branch `diminuendo/…`. An open pull request of that branch is updated and returned instead, unless `base` names another
+   * base than it has. Fails with `INVALID_STATE` if there is nothing to push.
    */
   @post
   @route("/pull-request")

@@ -41,7 +41,8 @@ model PullRequestProposal {
 interface SessionPullRequests {
   /**
    * Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
-   * contain. The detail for `/replaces` then names the commit by which the caller can confirm that they are replaced.
+   * contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
+   * `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
    */
   @post
   @route("/push")
@@ -69,7 +70,7 @@ interface SessionPullRequests {
 
   /**
    * Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
-   * `INVALID_STATE` if the repository has no pull requests.
+   * `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit.
    */
   @put
   @route("/pull-request")
@@ -81,4 +82,33 @@ interface SessionPullRequests {
     ErrorCode.INTEGRATION_UNAVAILABLE
   )
   propose(@path sessionId: SessionId, @body body: PullRequestProposal): SessionPullRequest | Problem;
+}
+
+/** Data of the journal's entries about the pull requests of sessions. Their subject is `sessions/{sessionId}`. */
+@journalEntries
+model PullRequestEntries {
+  /** A commit was proposed in the session's pull request. */
+  `pull_request.proposed`: {
+    /** Number of the pull request within its repository. */
+    @minValue(1)
+    number: safeint;
+
+    commit: GitObjectId;
+
+    /** Branch with the changes. */
+    head: string;
+
+    /** Branch that the changes are for. */
+    base: string;
+
+    /** Whether the pull request was created, and not updated. */
+    isNew: boolean;
+  };
+}
+
+/** Rules for pushes and pull requests. */
+@requirements("rest-v2")
+enum PullRequestRules {
+  /** A session that began without a repository has no pull request. Pushing or proposing a commit of it fails with `INVALID_STATE`. */
+  `REST-PULL-1`,
 }

@@ -19,11 +19,10 @@ export function integrationsModule({ storage, gateways, gate, config, secrets, l
   return {
     service,
     github,
-    journal,
     operations: { github: new GithubOperations(github, journal), integrations: new IntegrationsOperations(service, store) },
     encryptedColumns: [INTEGRATION_SECRETS],
     stop: () => service.close(),
     startTenant: (tenantId) => service.openTenant(tenantId),
     stopTenant: (tenantId) => service.stopTenant(tenantId),
-  } satisfies Module & { service: IntegrationsService; github: GithubIntegration; journal: GithubJournal };
+  } satisfies Module & { service: IntegrationsService; github: GithubIntegration };
 }

@@ -1,11 +1,8 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
-import { found } from "../../core/request/resource.ts";
 import { createChanges } from "../../sessions/changes/create-changes.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
-import { CheckoutsOperations } from "../integrations/github/checkouts-operations.ts";
 import { findRepository } from "../integrations/github/find-repository.ts";
-import { GithubRepositories } from "../integrations/github/github-repositories.ts";
 import type { Integrations } from "../integrations/integrations-module.ts";
 import { createClones } from "./clones/create-clones.ts";
 import { baseOrigins } from "./deliveries/base-origins.ts";
@@ -14,7 +11,7 @@ import type { FolderAccess } from "./folders/folder-access.ts";
 import { FoldersOperations } from "./folders/folders-operations.ts";
 import { createOriginParts } from "./origins/origin-parts.ts";
 import type { OriginsOptions } from "./origins/origins.ts";
-import { PullRequestsOperations } from "./pull-requests/pull-requests-operations.ts";
+import { pullRequestParts } from "./pull-requests/pull-requests-parts.ts";
 import { Registration, type RepositoryRegistry } from "./registration.ts";
 import { RepositoriesOperations } from "./repositories-operations.ts";
 
@@ -26,24 +23,14 @@ export function repositoriesModule(
   credential: OriginsOptions["credential"],
 ) {
   const { storage, config, now } = context;
-  const { directory, git } = parts;
   const { store, folders, origins, branches, remotes, mirrors, removal } = createOriginParts(context, parts, integrations, credential);
   const changes = createChanges(context, parts.git, baseOrigins(origins, mirrors));
+  const pullRequests = pullRequestParts(context, parts, { github: integrations.github, origins, remotes, branches });
   const registration = new Registration(folders, config.integrationNetworks);
   const hasCredential = async (tenantId: string, name: string) => (await credential(tenantId, name)) !== null;
 
-  const recordOf = async (tenantId: string, sessionId: string) => (await directory.find(tenantId, sessionId)).record;
   const findAtGithub = findRepository.bind(null, integrations.github);
   const clones = createClones(context, parts, { origins, mirrors, remotes, findAtGithub });
-  const repositories = new GithubRepositories({
-    github: integrations.github,
-    remotes,
-    originOf: async (tenantId, repository) => found(await origins.ofSession(tenantId, { source: null, repository }), "repository"),
-    branches,
-    sandboxes: git.sandboxes,
-    storage,
-    recordOf,
-  });
 
   return {
     folders,
@@ -52,11 +39,11 @@ export function repositoriesModule(
     operations: {
       repositories: new RepositoriesOperations({ store, registration, origins, mirrors, removal, hasCredential, now }),
       folders: new FoldersOperations(folders),
-      checkouts: new CheckoutsOperations(repositories, integrations.journal),
       sessionChanges: changes.operations,
       sessionCommits: new CommitsOperations(context, parts, origins),
-      sessionPullRequests: new PullRequestsOperations(),
+      ...pullRequests.operations,
     },
+    jobs: [pullRequests.job],
     auditNames: [{ prefix: "repositories/", table: "repositories", id: "id", name: "name" }],
     async sweep(tenantIds) {
       for (const tenantId of tenantIds) await removal.removeUnused(tenantId);

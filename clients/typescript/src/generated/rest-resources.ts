@@ -2666,7 +2666,8 @@ export class SessionPullRequestsRest {
 
   /**
    * Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
-   * contain. The detail for `/replaces` then names the commit by which the caller can confirm that they are replaced.
+   * contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
+   * `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
    *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/push`.
    */
@@ -2685,7 +2686,7 @@ export class SessionPullRequestsRest {
 
   /**
    * Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
-   * `INVALID_STATE` if the repository has no pull requests.
+   * `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit.
    *
    * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/pull-request`.
    */
@@ -4717,7 +4718,8 @@ export class CheckoutsRest {
   /**
    * Pushes the latest commit of a session's workspace, and creates a pull request for it. Changes that the agent has not committed are not part
    * of it. The commit goes to the branch that is checked out if that is new at GitHub or the session has created it, and otherwise to the
-   * session's branch `diminuendo/…`. Fails with `INVALID_STATE` if there is nothing to push.
+   * session's branch `diminuendo/…`. An open pull request of that branch is updated and returned instead, unless `base` names another
+   * base than it has. Fails with `INVALID_STATE` if there is nothing to push.
    *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pull-request`.
    */

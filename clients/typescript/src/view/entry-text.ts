@@ -91,6 +91,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "issue.created": "created an issue at",
   "comment.created": "wrote a comment at",
   "pull_request.created": "created a pull request at",
+  "pull_request.proposed": "proposed a commit of the session",
   "automation.paused": "paused the automation",
   "automation.resumed": "resumed the automation",
   "automation_run.created": "added a run of the automation",

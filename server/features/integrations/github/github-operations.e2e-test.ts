@@ -159,6 +159,7 @@ test("a pull request is made of the commits in a workspace, without running anyt
   const { stdout } = await run("git", ["log", "-1", "--format=%s", branch], { cwd: github.pathOf("acme", "website") });
   expect(stdout).toBe("Change\n");
   await expect(run("ls", [marker])).rejects.toThrow();
+  await run("git", ["branch", "next", "main"], { cwd: github.pathOf("acme", "website") });
   const elsewhere = await call<GithubPullRequest>("POST", `${path}/pull-request`, { title: "Change it there", base: "next" });
   expect(elsewhere.body).toMatchObject({ head: branch, base: "next" });
 

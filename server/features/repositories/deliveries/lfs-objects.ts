@@ -32,7 +32,7 @@ export async function copyLfsContent(staging: Staging, objects: readonly string[
   }
 }
 
-async function pointersAmong(git: Git, objects: readonly string[]): Promise<Set<string>> {
+export async function pointersAmong(git: Git, objects: readonly string[]): Promise<Set<string>> {
   const sizes = await git.text(["cat-file", "--batch-check"], { input: `${objects.join("\n")}\n` });
   const small = [...sizes.matchAll(/^(\w+) blob (\d+)$/gm)].filter(([, , size]) => Number(size) < MAX_POINTER_BYTES);
   const contents = await git.text(["cat-file", "--batch"], { input: small.map(([, id]) => `${id}\n`).join("") });
@@ -40,7 +40,7 @@ async function pointersAmong(git: Git, objects: readonly string[]): Promise<Set<
 }
 
 /** Returns false if the workspace has no file with this hash at the path. */
-async function copyVerified(workspace: string, path: string, target: string, hash: string): Promise<boolean> {
+export async function copyVerified(workspace: string, path: string, target: string, hash: string): Promise<boolean> {
   const file = await openContent(workspace, path, { follows: "none" });
   if (file === null) return false;
   const temporary = `${target}-${randomUUID()}`;

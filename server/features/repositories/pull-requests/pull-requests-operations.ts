@@ -1,16 +1,39 @@
 import type * as rest from "../../../../generated/gateway/operations.ts";
+import { eventEntry } from "../../../core/storage/journal-entry.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
+import type { Proposed, PullRequests } from "./pull-requests.ts";
 
+/** REST operations that push the work of a session, and propose it. */
 export class PullRequestsOperations implements rest.SessionPullRequestsOperations<SessionCall> {
-  async push(): Promise<never> {
-    throw new Error("SEAM");
+  readonly #pullRequests: PullRequests;
+  readonly #storage: Pick<Storage, "transact">;
+
+  constructor(pullRequests: PullRequests, storage: Pick<Storage, "transact">) {
+    this.#pullRequests = pullRequests;
+    this.#storage = storage;
   }
 
-  async read(): Promise<never> {
-    throw new Error("SEAM");
+  async push({ body }: rest.SessionPullRequestsPushInput, call: SessionCall) {
+    return { status: 200, body: await this.#pullRequests.push(body, call) } as const;
   }
 
-  async propose(): Promise<never> {
-    throw new Error("SEAM");
+  async read(_input: rest.SessionPullRequestsReadInput, { membership, session }: SessionCall) {
+    return { status: 200, body: await this.#pullRequests.refresh(membership.tenantId, session) } as const;
   }
+
+  async propose({ body }: rest.SessionPullRequestsProposeInput, call: SessionCall) {
+    const proposed = await this.#pullRequests.propose(body, call);
+    await recordProposal(this.#storage, call, proposed);
+    return { status: 200, body: proposed.pullRequest } as const;
+  }
+}
+
+/** Records who has proposed a commit. At the host, all members have the account of the token. */
+export async function recordProposal(storage: Pick<Storage, "transact">, call: SessionCall, { pullRequest, isNew }: Proposed) {
+  const { number, commit, head, base } = pullRequest;
+  const data = { number, commit, head, base, isNew };
+  const subject = `sessions/${call.session.record.id}`;
+  const entry = eventEntry(call.origin, { type: "pull_request.proposed", subject, data, before: null, after: { ...data } });
+  await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, [entry]);
 }

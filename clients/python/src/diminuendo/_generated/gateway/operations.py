@@ -2488,7 +2488,8 @@ class SessionPullRequestsOperations:
         replaces: Optional[GitObjectId] = None,
     ) -> PushReceipt:
         """Pushes a commit to the session's branch at the repository's server. Fails with `CONFLICT` if the branch has commits that it does not
-        contain. The detail for `/replaces` then names the commit by which the caller can confirm that they are replaced.
+        contain. The detail for `replaces` then names the commit by which the caller can confirm that they are replaced. Fails with
+        `NOT_FOUND` if the commit is not one of the session, and with `INVALID_STATE` if the server rejects it.
 
         `POST /api/v1/sessions/{sessionId}/push`. Requires `session:write`.
 
@@ -2558,7 +2559,7 @@ class SessionPullRequestsOperations:
         draft: Optional[bool] = None,
     ) -> SessionPullRequest:
         """Pushes a commit like `POST /api/v1/sessions/{sessionId}/push`. Then updates the session's open pull request, or creates one. Fails with
-        `INVALID_STATE` if the repository has no pull requests.
+        `INVALID_STATE` if the repository has no pull requests, or if the base contains the commit.
 
         `PUT /api/v1/sessions/{sessionId}/pull-request`. Requires `session:write`.
 
@@ -9745,7 +9746,8 @@ class CheckoutsOperations:
     ) -> GithubPullRequest:
         """Pushes the latest commit of a session's workspace, and creates a pull request for it. Changes that the agent has not committed are not part
         of it. The commit goes to the branch that is checked out if that is new at GitHub or the session has created it, and otherwise to the
-        session's branch `diminuendo/…`. Fails with `INVALID_STATE` if there is nothing to push.
+        session's branch `diminuendo/…`. An open pull request of that branch is updated and returned instead, unless `base` names another
+        base than it has. Fails with `INVALID_STATE` if there is nothing to push.
 
         `POST /api/v1/sessions/{sessionId}/pull-request`. Requires `session:write`.
 

@@ -6,7 +6,7 @@ import { minimalEnvironment } from "../../../agents/process/process-environment.
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
 import { GITHUB_TOKEN, MockGithub } from "../../../test/fixtures/mock-github.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
-import { isUsableBranch } from "../../repositories/origins/session-branches.ts";
+import { isUsableBranch } from "../origins/session-branches.ts";
 
 const run = promisify(execFile);
 

@@ -1,0 +1,116 @@
+import { createHash } from "node:crypto";
+import { GatewayError } from "../../../../core/request/gateway-error.ts";
+import { BoundedMap } from "../../../../core/util/bounded-map.ts";
+import { GithubClient } from "../../../integrations/github/github-client.ts";
+import type { GithubIntegration } from "../../../integrations/github/github-integration.ts";
+import { gitHostOf } from "../../origins/git-address.ts";
+import type { Origin } from "../../origins/origin.ts";
+import type { CodeHost } from "./code-host.ts";
+import { type AskGithub, GithubHost } from "./github-host.ts";
+import { githubApiOf, repositoryPath, serverOfRemote, splitLocation } from "./host-address.ts";
+import { HostApi } from "./host-api.ts";
+
+/** Number of clients and repositories whose ETags, rate limits and addresses are remembered. */
+const MAX_CACHED = 200;
+const KINDS: readonly string[] = ["github", "gitlab", "gitea"];
+
+export interface CodeHostsOptions {
+  readonly github: Pick<GithubIntegration, "ask" | "access">;
+  readonly origins: { list(tenantId: string): Promise<Origin[]> };
+  readonly remotes: { token(origin: Origin): Promise<string | null> };
+  /** Private networks in which hosts may be. */
+  readonly networks: readonly string[];
+}
+
+/** A repository at a server, with the token for it. */
+interface Access extends Pick<Origin, "tenantId" | "kind" | "location"> {
+  /** A token, or `USER:PASSWORD`. */
+  readonly secret: string;
+  /** Set if the token is that of the tenant's GitHub integration. */
+  readonly integrationUrl?: string;
+}
+
+/** Finds the host of a repository. Its methods throw a `GatewayError`. */
+export class CodeHosts {
+  readonly #options: CodeHostsOptions;
+  readonly #hosts = new BoundedMap<string, CodeHost>(MAX_CACHED);
+
+  constructor(options: CodeHostsOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the host of a repository that is not a folder. */
+  async of(origin: Origin): Promise<CodeHost> {
+    if (!KINDS.includes(origin.kind)) {
+      const advice = "Push the commit, or register the repository with the kind github, gitlab or gitea.";
+      throw new GatewayError("INVALID_STATE", `A repository of the kind ${origin.kind} has no pull requests. ${advice}`);
+    }
+    const secret = origin.credential === null ? null : await this.#options.remotes.token(origin);
+    if (secret !== null) return this.#open({ ...origin, secret });
+    const integration = origin.kind === "github" ? await this.#integration(origin.tenantId) : null;
+    if (integration !== null && splitLocation(integration.location).root === splitLocation(origin.location).root) {
+      return this.#open({ ...integration, location: origin.location });
+    }
+    const advice = origin.kind === "github" ? "Connect GitHub, or give the repository a credential." : "Give the repository a credential.";
+    throw new GatewayError("INTEGRATION_NOT_CONNECTED", `Pull requests need a token. ${advice}`);
+  }
+
+  /** Returns the host of a folder's remote, if that is at the tenant's GitHub or at the server of a registered repository. */
+  async ofRemote(tenantId: string, remote: string): Promise<CodeHost> {
+    const registered = (await this.#options.origins.list(tenantId)).filter((each) => KINDS.includes(each.kind) && each.credential !== null);
+    const integration = await this.#integration(tenantId);
+    const same = serverOfRemote(remote, registered);
+    const isRegistered = registered.some((origin) => origin === same);
+    const atGithub = isRegistered || integration === null ? null : serverOfRemote(remote, [integration]);
+    if (atGithub !== null) return this.#open(atGithub);
+    if (same !== null) return this.of(same);
+    const advice = "Connect GitHub, or register the remote's URL as a repository of the kind github, gitlab or gitea with a credential.";
+    throw new GatewayError("INVALID_STATE", `The gateway has no token for pull requests at the folder's remote. ${advice}`);
+  }
+
+  /** Returns the tenant's GitHub, with a placeholder for the repository; null if it is not connected. */
+  async #integration(tenantId: string): Promise<Access | null> {
+    try {
+      const access = await this.#options.github.access(tenantId);
+      const location = `${gitHostOf(access)}/OWNER/NAME`;
+      return { tenantId, kind: "github", location, secret: access.token, integrationUrl: access.apiUrl };
+    } catch (error) {
+      if (error instanceof GatewayError && error.code === "INTEGRATION_NOT_CONNECTED") return null;
+      throw error;
+    }
+  }
+
+  async #open(access: Access): Promise<CodeHost> {
+    const { tenantId, kind, location, secret, integrationUrl } = access;
+    const key = createHash("sha256")
+      .update(JSON.stringify([tenantId, kind, location, secret, integrationUrl]))
+      .digest("hex");
+    const host = this.#hosts.use(key) ?? (await this.#create(access));
+    this.#hosts.set(key, host);
+    return host;
+  }
+
+  async #create({ tenantId, kind, location, secret, integrationUrl }: Access): Promise<CodeHost> {
+    const { github, networks } = this.#options;
+    const { root, path } = splitLocation(location);
+    const token = secret.slice(secret.indexOf(":") + 1);
+    if (kind === "github") {
+      const client = new GithubClient({ token, apiUrl: integrationUrl ?? githubApiOf(root) }, networks);
+      const ask: AskGithub = (request) => client.ask(request);
+      return new GithubHost(integrationUrl === undefined ? ask : (request) => github.ask(tenantId, request), ask, path);
+    }
+    // Loaded when first needed, with their schemas.
+    if (kind === "gitlab") {
+      const { GitlabHost } = await import("./gitlab-host.ts");
+      const url = new URL(location);
+      return GitlabHost.find(
+        new HostApi({ service: "GitLab", authorization: `Bearer ${token}`, networks }),
+        url.origin,
+        repositoryPath(url),
+      );
+    }
+    const { GiteaHost } = await import("./gitea-host.ts");
+    const authorization = token === secret ? `token ${token}` : `Basic ${Buffer.from(secret).toString("base64")}`;
+    return new GiteaHost(new HostApi({ service: "Gitea", authorization, networks }), root, path);
+  }
+}

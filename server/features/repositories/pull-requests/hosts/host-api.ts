@@ -1,0 +1,104 @@
+import type { z } from "zod";
+import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
+import { safeMessage } from "../../../../core/security/error-message.ts";
+import { HostNotPermittedError, restrictedFetch } from "../../../../core/security/restricted-fetch.ts";
+import { isRecord } from "../../../../core/util/is-record.ts";
+import { parsedJson } from "../../../../core/util/parsed-json.ts";
+import { conditionalFetch } from "../../../integrations/github/conditional-fetch.ts";
+import { MAX_PAGES } from "./code-host.ts";
+
+/** Time for an answer in ms, and its maximum size in bytes. */
+const BOUNDS = { timeoutMs: 15_000, maxBytes: 8 * 1024 * 1024 };
+/** Time to wait if a host limits requests without saying how long, and the maximum that it can ask for, in s. */
+const DEFAULT_WAIT_S = 60;
+const MAX_WAIT_S = 3600;
+
+export interface HostApiOptions {
+  /** Name of the service in messages. */
+  readonly service: string;
+  /** Value of the header `Authorization`. */
+  readonly authorization: string;
+  /** Private networks in which the host may be. */
+  readonly networks: readonly string[];
+}
+
+/** Calls the JSON API of GitLab or Gitea with one token. Remembers ETags and rate limits. Throws like a `CodeHost`. */
+export class HostApi {
+  readonly #options: HostApiOptions;
+  readonly #fetch: typeof fetch;
+  /** Time until which the host answers no requests, in Unix milliseconds. */
+  #blockedUntil = 0;
+
+  constructor(options: HostApiOptions) {
+    this.#options = options;
+    this.#fetch = conditionalFetch(restrictedFetch(options.networks, undefined, BOUNDS));
+  }
+
+  async request<Answer>(schema: z.ZodType<Answer>, method: string, url: string, body?: object): Promise<Answer> {
+    return (await this.#send(schema, method, url, body)).answer;
+  }
+
+  /** Reads all pages of a list. @param url has a query, to which `page` is added */
+  async list<Item>(schema: z.ZodType<Item[]>, url: string): Promise<Item[]> {
+    const items: Item[] = [];
+    for (let page = 1; page <= MAX_PAGES; page++) {
+      const { answer, headers } = await this.#send(schema, "GET", `${url}&page=${page}`);
+      items.push(...answer);
+      // The link itself is not followed: it names the host's public address, which may be another one.
+      if (answer.length === 0 || !/rel="next"/.test(headers.get("link") ?? "")) break;
+    }
+    return items;
+  }
+
+  async #send<Answer>(schema: z.ZodType<Answer>, method: string, url: string, body?: object) {
+    const { service, authorization } = this.#options;
+    if (this.#blockedUntil > Date.now()) throw this.#limited();
+    const headers = { authorization, accept: "application/json", ...(body && { "content-type": "application/json" }) };
+    const response = await this.#fetch(url, { method, headers, body: body ? JSON.stringify(body) : null }).catch((error: unknown) => {
+      throw unavailable(unreachable(service, error));
+    });
+    const content = parsedJson(await response.text());
+    if (!response.ok) throw this.#failure(response, content);
+    const parsed = schema.safeParse(content);
+    if (!parsed.success) throw unavailable(`The answer is not that of ${service}. Check the kind and the URL of the repository.`);
+    return { answer: parsed.data, headers: response.headers };
+  }
+
+  #failure({ status, headers }: Response, content: unknown): GatewayError {
+    const { service } = this.#options;
+    const reason = safeMessage(isRecord(content) ? textOf(content["message"] ?? content["error_description"] ?? content["error"]) : "");
+    if (status === 429) {
+      const seconds = Number(headers.get("retry-after"));
+      this.#blockedUntil = Date.now() + Math.min(seconds > 0 ? seconds : DEFAULT_WAIT_S, MAX_WAIT_S) * 1000;
+      return this.#limited();
+    }
+    if (status === 401) return new GatewayError("INTEGRATION_REFUSED", `${service} rejects the token. Update the repository's credential.`);
+    if (status === 403 || status === 423) return new GatewayError("INTEGRATION_REFUSED", `${service} does not permit this: ${reason}`);
+    if (status === 404) return new GatewayError("NOT_FOUND", `${service} has no such resource, or its token has no access to it.`);
+    if (status >= 500) return unavailable(`${service} failed with the status ${status}. Retry later.`);
+    if (status >= 400) return invalidField("", reason, `${service} rejects the request: ${reason}`);
+    return unavailable(`${service} redirects the request. If the repository has moved, register its new URL.`);
+  }
+
+  #limited(): GatewayError {
+    const retryAfterMs = Math.max(1, this.#blockedUntil - Date.now());
+    const message = `${this.#options.service} limits the requests of this token. Retry in ${Math.ceil(retryAfterMs / 1000)} s.`;
+    return new GatewayError("INTEGRATION_UNAVAILABLE", message, { retryAfterMs });
+  }
+}
+
+function unavailable(message: string): GatewayError {
+  return new GatewayError("INTEGRATION_UNAVAILABLE", message);
+}
+
+function unreachable(service: string, error: unknown): string {
+  if (error instanceof HostNotPermittedError) return `${error.message} The operator can permit the network with INTEGRATION_NETWORKS.`;
+  return `${service} cannot be reached: ${safeMessage(error instanceof Error ? error.message : String(error))}`;
+}
+
+/** Flattens a message. GitLab sends a text, a list of texts, or such lists by field. */
+function textOf(message: unknown): string {
+  if (Array.isArray(message)) return message.map(textOf).join("; ");
+  if (isRecord(message)) return textOf(Object.entries(message).map(([field, each]) => `${field} ${textOf(each)}`));
+  return typeof message === "string" ? message : "";
+}

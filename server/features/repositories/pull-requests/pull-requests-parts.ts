@@ -1,0 +1,39 @@
+import type { ModuleContext } from "../../../core/modules/module.ts";
+import type { SessionParts } from "../../../sessions/session-parts.ts";
+import type { GithubIntegration } from "../../integrations/github/github-integration.ts";
+import type { Origins } from "../origins/origins.ts";
+import type { Remotes } from "../origins/remotes.ts";
+import type { SessionBranches } from "../origins/session-branches.ts";
+import { CheckoutsOperations } from "./checkouts-operations.ts";
+import { CodeHosts } from "./hosts/code-hosts.ts";
+import { watchJob } from "./pull-request-watch.ts";
+import { PullRequests } from "./pull-requests.ts";
+import { PullRequestsOperations } from "./pull-requests-operations.ts";
+import { Pusher } from "./push/pusher.ts";
+
+interface Needs {
+  readonly github: GithubIntegration;
+  readonly origins: Origins;
+  readonly remotes: Remotes;
+  readonly branches: SessionBranches;
+}
+
+/** Creates the operations and the job for pushes and pull requests. */
+export function pullRequestParts(
+  { storage, config, now }: ModuleContext,
+  { git, directory, owners, records }: SessionParts,
+  { github, origins, remotes, branches }: Needs,
+) {
+  const hosts = new CodeHosts({ github, origins, remotes, networks: config.integrationNetworks });
+  const pusher = new Pusher({ layout: storage.layout, checkpoints: git.checkpoints, remotes, github, branches });
+  const pullRequests = new PullRequests({ storage, setFields: git.setFields, origins, hosts, pusher, devMode: config.devMode, now });
+  directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));
+  const refresh = owners.define("session.pull_request", (session, { tenantId }) => pullRequests.refresh(tenantId, session));
+  return {
+    operations: {
+      sessionPullRequests: new PullRequestsOperations(pullRequests, storage),
+      checkouts: new CheckoutsOperations(pullRequests, storage),
+    },
+    job: watchJob({ records, read: (...args) => pullRequests.read(...args), refresh, now }),
+  };
+}

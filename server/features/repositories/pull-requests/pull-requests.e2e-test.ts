@@ -1,0 +1,159 @@
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { Changes, Job, NewRepository, Session, SessionPullRequest } from "../../../../generated/gateway/types.ts";
+import { commitFiles, createRepository, git, registerRepository, runShell, shellAgents } from "../../../test/fixtures/git-repository.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { watchDelay } from "./pull-request-watch.ts";
+import { MockHost, type TestHost } from "./testing/mock-hosts.ts";
+import { startGitea } from "./testing/real-gitea.ts";
+
+const GITEA = process.env["GITEA"];
+const TIME_LIMIT_MS = 180_000;
+
+/** Starts a gateway, and a session of a repository. @param host whose repository is registered with its token */
+async function begin(host: TestHost | null, other?: NewRepository) {
+  const gateway = await startTestGateway({ catalogue: shellAgents(), config: { integrationNetworks: ["127.0.0.1"] } });
+  const call = async <Body>(method: string, path: string, body?: object) =>
+    (await (await gateway.request(method, `/api/v1${path}`, body && { body })).json()) as Body;
+  await call("PUT", "/credentials/host", { value: host?.token ?? "unused" });
+  const atHost = host && (await registerRepository(gateway, { kind: host.kind, location: host.location, credential: "host" }));
+  const repository = other === undefined ? atHost : await registerRepository(gateway, other);
+  const source = { repositoryId: repository?.id };
+  const session = await call<Session>("POST", "/sessions", { agentType: "shell", name: "Login", source });
+  const client = await gateway.connect();
+  await client.join(session.id);
+  const path = `/sessions/${session.id}`;
+  return {
+    call,
+    client,
+    path,
+    branch: session.source?.branch ?? "",
+    /** Runs a command that commits, and returns the commit. */
+    commit: async (command: string) => {
+      const output = await runShell(client, session.id, `(${command}) 2>&1 && git rev-parse HEAD`);
+      expect(output).toMatch(/^[0-9a-f]{40}$/m);
+      return output.slice(-40);
+    },
+    propose: (body: object) => call<SessionPullRequest>("PUT", `${path}/pull-request`, { title: "Review", ...body }),
+    updates: () => client.heard.flatMap((event) => (event.type === "pull_request.updated" ? [event.pullRequest] : [])),
+    watches: async () => (await call<{ items: Job[] }>("GET", "/jobs?type=pull_request.watch")).items,
+  };
+}
+
+const add = (name: string) => `echo ${name} > ${name} && git add . && git commit -qm ${name}`;
+
+async function cloneOf({ pushUrl }: TestHost): Promise<string> {
+  const folder = await temporaryFolder();
+  await git(folder, "clone", "-q", pushUrl, ".");
+  return folder;
+}
+
+async function lifeOfPullRequest(host: TestHost): Promise<void> {
+  const { call, client, path, branch, commit, propose, updates, watches } = await begin(host);
+  const first = await commit(add("one"));
+  const [created, same] = await Promise.all([1, 2].map(() => propose({ commit: first, draft: true })));
+  expect(created).toMatchObject({ number: 1, state: "open", title: "Review", draft: true, head: branch, base: "main", commit: first });
+  expect(same).toEqual(created);
+
+  const second = await commit(add("two"));
+  const updated = await propose({ commit: second, title: "Better", draft: false });
+  expect(updated).toMatchObject({ number: 1, title: "Better", draft: false, commit: second, checks: [] });
+  expect(await call("GET", `${path}/pull-request`)).toEqual(updated);
+
+  await host.reportFailure(second);
+  const poll = async () => call("POST", `/jobs/${(await watches())[0]?.id}/retry`);
+  await expect.poll(() => poll().then(() => updates().at(-1)?.checks)).toMatchObject([{ name: "test", state: "failed" }]);
+  expect((await call<Session>("GET", path)).pullRequest).toEqual(updates().at(-1));
+  await host.close(1);
+  await expect.poll(() => poll().then(watches)).toEqual([]);
+  await client.next("pull_request.updated", ({ pullRequest }) => pullRequest.state === "closed");
+  expect(updates().map(({ state, checks }) => `${state} ${checks.length}`)).toEqual(["open 0", "open 0", "open 1", "closed 1"]);
+  expect(await propose({ commit: second })).toMatchObject({ number: 2, state: "open" });
+  if (host instanceof MockHost) expect(host.answered.filter((line) => line.endsWith(" 304"))).not.toEqual([]);
+}
+
+test.each(["github", "gitlab"] as const)(
+  "a pull request at %s is created once, updated, polled until it is closed, and followed by a new one",
+  async (kind) => lifeOfPullRequest(await MockHost.start(kind)),
+  TIME_LIMIT_MS,
+);
+
+test.runIf(GITEA)("so is a pull request at a real Gitea", async () => lifeOfPullRequest(await startGitea(GITEA ?? "")), TIME_LIMIT_MS);
+
+test(
+  "Changes equals the pull request after merging main, a rewind and git replace",
+  async () => {
+    const host = GITEA ? await startGitea(GITEA) : await MockHost.start("gitlab");
+    const { call, client, path, branch, commit, propose } = await begin(host);
+    const colleague = await cloneOf(host);
+    const expectEqual = async (paths: string[], replaces?: string) => {
+      const { head, items } = await call<Changes>("GET", `${path}/changes`);
+      expect(await propose({ commit: head, replaces })).toMatchObject({ number: 1, commit: head });
+      await git(colleague, "fetch", "-q");
+      expect((await git(colleague, "diff", "--name-only", `origin/main...origin/${branch}`)).split("\n")).toEqual(paths);
+      expect(items.map((item) => item.path)).toEqual(paths);
+    };
+    expect(await propose({ commit: await commit("true") })).toMatchObject({ code: "INVALID_STATE" });
+    const one = await commit(add("one"));
+    expect(await propose({ commit: one, base: "missing" })).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/body/base" }] });
+    const { checkpoint } = await call<Changes>("GET", `${path}/changes`);
+    expect(await propose({ commit: checkpoint })).toMatchObject({ code: "NOT_FOUND" });
+    expect(await git(colleague, "ls-remote", "origin", branch)).toBe("");
+
+    await commitFiles(colleague, { theirs: "theirs\n" });
+    await git(colleague, "push", "-q");
+    const merged = await commit("git fetch -q origin && git merge -q --no-edit origin/main");
+    await expectEqual(["one"]);
+    const two = await commit(`${add("two")} && git replace HEAD ${merged}`);
+    await expectEqual(["one", "two"]);
+
+    const turnId = client.heard.findLast((event) => event.type === "turn_started")?.turnId;
+    await call("POST", `${path}/rewind`, { turnId });
+    const conflict = { code: "CONFLICT", details: [{ path: "/body/replaces", message: `must be ${two}` }] };
+    expect(await propose({ commit: merged })).toMatchObject(conflict);
+    expect(await propose({ commit: merged, replaces: one })).toMatchObject(conflict);
+    await expectEqual(["one"], two);
+  },
+  TIME_LIMIT_MS,
+);
+
+const LFS = "git lfs install --local >/dev/null && git lfs track '*.bin' >/dev/null";
+
+test.runIf(GITEA)(
+  "the content of LFS files reaches a real Gitea, and a push without it fails",
+  async () => {
+    const host = await startGitea(GITEA ?? "");
+    const { call, path, branch, commit } = await begin(host);
+    expect(await call("POST", `${path}/push`, { commit: await commit(`${LFS} && ${add("a.bin")}`) })).toMatchObject({ branch });
+    const media = `${new URL(host.location).origin}/api/v1/repos/acme/website/media/a.bin?ref=${encodeURIComponent(branch)}`;
+    expect(await (await fetch(media, { headers: { authorization: `token ${host.token}` } })).text()).toBe("a.bin\n");
+    const lost = await commit(`${add("b.bin")} && rm b.bin && rm -r .git/lfs/objects`);
+    expect(await call("POST", `${path}/push`, { commit: lost })).toMatchObject({ detail: expect.stringMatching(/Git LFS .* object/) });
+  },
+  TIME_LIMIT_MS,
+);
+
+test(
+  "a session of a folder pushes to the folder's remote, and leaves the folder unchanged",
+  async () => {
+    const folder = await createRepository();
+    const { call, client, path, branch, commit, propose } = await begin(null, { kind: "folder", location: folder });
+    const one = await commit(add("one"));
+    expect(await call("POST", `${path}/push`, { commit: one })).toMatchObject({ detail: expect.stringContaining("no remote") });
+    const remote = join(await temporaryFolder(), "remote.git");
+    await git(folder, "clone", "-q", "--bare", ".", remote);
+    await git(folder, "remote", "add", "origin", remote);
+    const refs = await git(folder, "for-each-ref");
+    expect(await call("POST", `${path}/push`, { commit: one })).toEqual({ commit: one, branch });
+    expect(await client.next("commit.delivered")).toMatchObject({ commit: one, how: "push", branch });
+    expect([await git(remote, "rev-parse", branch), await git(folder, "for-each-ref")]).toEqual([one, refs]);
+    expect(await propose({ commit: one })).toMatchObject({ code: "INVALID_STATE", detail: expect.stringContaining("no token") });
+  },
+  TIME_LIMIT_MS,
+);
+
+test("polling slows down while a session is idle, and ends after a week", () => {
+  const [minute, week] = [60_000, 7 * 86_400_000];
+  expect([0, 10 * minute, week, week + 1].map(watchDelay)).toEqual([10_000, minute, 10 * minute, null]);
+});

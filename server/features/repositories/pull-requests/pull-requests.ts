@@ -1,0 +1,202 @@
+import { isDeepStrictEqual } from "node:util";
+import type { NewPush, PullRequestProposal, PushReceipt, SessionPullRequest } from "../../../../generated/gateway/types.ts";
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import type { Storage } from "../../../core/storage/storage.ts";
+import { BoundedMap } from "../../../core/util/bounded-map.ts";
+import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import { expectCloned, reportingGitErrors } from "../../../sessions/changes/comparisons.ts";
+import { readHead } from "../../../sessions/git/read-head.ts";
+import type { SessionGit } from "../../../sessions/git/session-git.ts";
+import type { SessionCall } from "../../../sessions/session-call.ts";
+import { sessionNotFound } from "../../../sessions/session-not-found.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
+import type { Origin } from "../origins/origin.ts";
+import type { Origins } from "../origins/origins.ts";
+import type { CodeHost, HostedPullRequest, PullRequestFields } from "./hosts/code-host.ts";
+import type { CodeHosts } from "./hosts/code-hosts.ts";
+import { readAgain, withChecks } from "./pull-request-state.ts";
+import { watch } from "./pull-request-watch.ts";
+import { expandedUrl, folderRemoteUrl } from "./push/folder-remote.ts";
+import type { Pusher } from "./push/pusher.ts";
+
+/** Time after a push in which a host may still report the previous commit, in ms. */
+const LAG_MS = 60_000;
+const MAX_RECENT_PUSHES = 1000;
+
+export interface PullRequestsOptions {
+  readonly storage: Pick<Storage, "transact" | "layout">;
+  readonly setFields: SessionGit["setFields"];
+  readonly origins: Pick<Origins, "ofSession">;
+  readonly hosts: CodeHosts;
+  readonly pusher: Pusher;
+  readonly devMode: boolean;
+  readonly now: () => number;
+}
+
+export interface Proposed {
+  readonly pullRequest: SessionPullRequest;
+  readonly hosted: HostedPullRequest;
+  readonly isNew: boolean;
+}
+
+/** Pushes the work of sessions, and keeps their pull requests. Handles one request of a session at a time, on the gateway that owns it. */
+export class PullRequests {
+  readonly #options: PullRequestsOptions;
+  readonly #queue = new SerialQueue();
+  readonly #busy = new Set<string>();
+  /** The commit that the last push of each session has replaced. */
+  readonly #replaced = new BoundedMap<string, { readonly commit: string; readonly until: number }>(MAX_RECENT_PUSHES);
+
+  constructor(options: PullRequestsOptions) {
+    this.#options = options;
+  }
+
+  isBusy(sessionId: string): boolean {
+    return this.#busy.has(sessionId);
+  }
+
+  push(request: NewPush, call: SessionCall): Promise<PushReceipt> {
+    const { session } = call;
+    return this.#alone(session, async () => {
+      const origin = await this.#writableOrigin(call);
+      const branch = await this.#push(request, origin, call, { preferred: await this.#preferredBranch(session.record) });
+      return { commit: request.commit, branch };
+    }).finally(() => session.log.whenPersisted());
+  }
+
+  /**
+   * Pushes a commit, and updates the open pull request of its branch or creates one.
+   *
+   * @param checkedOut set by the older endpoint, for which each branch and base has its own pull request
+   */
+  propose(proposal: PullRequestProposal, call: SessionCall, checkedOut?: { readonly branch: string | null }): Promise<Proposed> {
+    const { session, membership } = call;
+    const { record } = session;
+    return this.#alone(session, async () => {
+      const origin = await this.#writableOrigin(call);
+      const host = await this.#hostOf(origin, record);
+      const known = record.pullRequest;
+      const ref = (record.source ?? record.repository)?.ref ?? "";
+      const base = proposal.base ?? (known?.state === "open" && checkedOut === undefined ? known.base : ref);
+      const preferred = checkedOut === undefined ? await this.#preferredBranch(record) : checkedOut.branch;
+      const head = await this.#push(proposal, origin, call, { preferred, base });
+
+      const open = await host.openFor(head);
+      const others = checkedOut !== undefined && proposal.base !== undefined ? [] : open;
+      const current = open.find((each) => each.base === base) ?? others.find(({ number }) => number === known?.number) ?? others[0];
+      const fields: PullRequestFields = {
+        title: proposal.title,
+        body: proposal.body ?? current?.body ?? "",
+        base: proposal.base ?? current?.base ?? base,
+        draft: proposal.draft ?? current?.draft ?? false,
+      };
+      const hosted = current === undefined ? await host.create(head, fields) : await updated(host, current, fields);
+      const pullRequest = await withChecks(host, hosted, proposal.commit, known);
+      await this.#store(membership.tenantId, session, pullRequest);
+      await this.#watch(membership.tenantId, record, false);
+      return { pullRequest, hosted, isNew: current === undefined };
+    }).finally(() => session.log.whenPersisted());
+  }
+
+  /** Reads the session's pull request from its host, and stores it. @throws GatewayError NOT_FOUND if it has none */
+  async refresh(tenantId: string, session: SessionRuntime): Promise<SessionPullRequest> {
+    const { record } = session;
+    const pullRequest = await this.#alone(session, async () => {
+      if (record.pullRequest === null) throw new GatewayError("NOT_FOUND", "The session has no pull request.");
+      const current = await this.read(tenantId, record, record.pullRequest);
+      await this.#store(tenantId, session, current);
+      // The watch may have ended, after a long rest or while the pull request was closed.
+      await this.#watch(tenantId, record, false);
+      return current;
+    });
+    await session.log.whenPersisted();
+    return pullRequest;
+  }
+
+  /** Reads a pull request from its host, on any gateway. */
+  async read(tenantId: string, record: SessionRecord, known: SessionPullRequest): Promise<SessionPullRequest> {
+    const host = await this.#hostOf(await this.#originOf(tenantId, record), record);
+    const replaced = this.#replaced.use(record.id);
+    return readAgain(host, known, replaced !== undefined && replaced.until > this.#options.now() ? replaced.commit : undefined);
+  }
+
+  #alone<Result>({ record: { id } }: SessionRuntime, work: () => Promise<Result>): Promise<Result> {
+    return this.#queue.run(id, () => {
+      this.#busy.add(id);
+      return work().finally(() => this.#busy.delete(id));
+    });
+  }
+
+  /** Pushes, and reports that. Returns the branch. */
+  async #push({ commit, replaces }: NewPush, origin: Origin, call: SessionCall, target: { preferred: string | null; base?: string }) {
+    const { pusher, now } = this.#options;
+    const { session, membership, http } = call;
+    const request = { commit, ...(replaces !== undefined && { replaces }), ...target, session, origin, signal: http.closed };
+    const { branch, previous } = await pusher.push(request);
+    if (session.deletion !== null) throw sessionNotFound(session.record.id);
+    const isProposal = target.base !== undefined;
+    if (previous !== commit || !isProposal) {
+      session.append([{ type: "commit.delivered", commit, how: "push", branch, userId: membership.userId }]);
+    }
+    const known = session.record.pullRequest;
+    if (known?.state !== "open" || known.head !== branch || previous === commit) return branch;
+    if (previous !== undefined) this.#replaced.set(session.record.id, { commit: previous, until: now() + LAG_MS });
+    if (!isProposal) await this.#store(origin.tenantId, session, { ...known, commit, checks: [] });
+    await this.#watch(origin.tenantId, session.record, true);
+    return branch;
+  }
+
+  /** Returns the branch that a session with `repository` would like to push to. */
+  async #preferredBranch({ id, repository, pullRequest }: SessionRecord): Promise<string | null> {
+    if (repository === null) return null;
+    if (pullRequest?.state === "open") return pullRequest.head;
+    return (await readHead(this.#options.storage.layout.workspace(id)))?.branch ?? null;
+  }
+
+  async #store(tenantId: string, session: SessionRuntime, pullRequest: SessionPullRequest): Promise<void> {
+    if (session.deletion !== null || isDeepStrictEqual(pullRequest, session.record.pullRequest)) return;
+    session.append([{ type: "pull_request.updated", pullRequest }]);
+    await this.#options.setFields(tenantId, session.record.id, { pullRequest });
+  }
+
+  async #watch(tenantId: string, { id: sessionId, pullRequest, archived }: SessionRecord, isPushed: boolean): Promise<void> {
+    if (pullRequest?.state !== "open" || archived) return;
+    const { storage, now } = this.#options;
+    await storage.transact({ kind: "registry", tenantId }, watch({ sessionId, number: pullRequest.number }, isPushed, now()));
+  }
+
+  #writableOrigin({ session, membership }: SessionCall): Promise<Origin> {
+    if (session.deletion !== null) throw sessionNotFound(session.record.id);
+    if (session.record.archived) throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
+    expectCloned(session);
+    session.log.assertNotStalled();
+    return this.#originOf(membership.tenantId, session.record);
+  }
+
+  async #originOf(tenantId: string, record: SessionRecord): Promise<Origin> {
+    if (record.inPlaceFolder !== null) throw new GatewayError("INVALID_STATE", "The session works in your folder. Push from there.");
+    const origin = await this.#options.origins.ofSession(tenantId, record);
+    if (origin === null) throw new GatewayError("INVALID_STATE", "The session began without a repository. Download the patch instead.");
+    if (origin.kind === "folder" && !this.#options.devMode) {
+      const advice = "Bring the commit into the folder as a branch, and push it from there.";
+      throw new GatewayError("INVALID_STATE", `The gateway uses the remote of a folder only in development mode. ${advice}`);
+    }
+    return origin;
+  }
+
+  async #hostOf(origin: Origin, { source }: SessionRecord): Promise<CodeHost> {
+    const { hosts } = this.#options;
+    if (origin.kind !== "folder") return hosts.of(origin);
+    const folder = origin.location;
+    return hosts.ofRemote(
+      origin.tenantId,
+      await reportingGitErrors(async () => expandedUrl(folder, await folderRemoteUrl(folder, source?.ref ?? ""))),
+    );
+  }
+}
+
+/** Changes a pull request, unless it has these fields. */
+async function updated(host: CodeHost, current: HostedPullRequest, fields: PullRequestFields): Promise<HostedPullRequest> {
+  return isDeepStrictEqual({ ...current, ...fields }, current) ? current : host.update(current, fields);
+}

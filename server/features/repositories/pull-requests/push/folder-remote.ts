@@ -1,0 +1,61 @@
+import { join } from "node:path";
+import { minimalEnvironment } from "../../../../agents/process/process-environment.ts";
+import { ProcessGroup } from "../../../../agents/process/process-group.ts";
+import { GatewayError } from "../../../../core/request/gateway-error.ts";
+import { configVariables, Git } from "../../../../sessions/git/git.ts";
+import type { PushRemote } from "./remote-branches.ts";
+
+/** Variables by which git finds the user's configuration, keys, credential helpers and proxies. */
+const USER_VARIABLES = [
+  ...["GIT_CONFIG_GLOBAL", "GIT_CONFIG_SYSTEM", "GIT_CONFIG_NOSYSTEM", "GIT_SSH", "GIT_SSH_COMMAND", "GIT_SSL_CAINFO", "SSH_AUTH_SOCK"],
+  ...["XDG_CONFIG_HOME", "XDG_RUNTIME_DIR", "DBUS_SESSION_BUS_ADDRESS", "GH_TOKEN", "GITHUB_TOKEN"],
+  ...["http_proxy", "https_proxy", "HTTPS_PROXY", "no_proxy", "NO_PROXY"],
+];
+/** Nobody can answer a prompt, and the folder must stay unchanged. */
+const UNATTENDED = {
+  GIT_TERMINAL_PROMPT: "0",
+  GIT_ASKPASS: "",
+  SSH_ASKPASS_REQUIRE: "never",
+  GCM_INTERACTIVE: "never",
+  GIT_OPTIONAL_LOCKS: "0",
+  GIT_NO_REPLACE_OBJECTS: "1",
+  LC_ALL: "C",
+  ...configVariables([
+    ["core.hooksPath", "/dev/null"],
+    ["core.fsmonitor", "false"],
+  ]),
+};
+
+/** Returns git as the user of the gateway's process would run it. Only for development mode. */
+function userGit(cwd: string, variables: Readonly<Record<string, string>> = {}): Git {
+  const env = { ...minimalEnvironment(process.env, USER_VARIABLES), ...UNATTENDED, ...variables };
+  return new Git({ start: (command) => ProcessGroup.start({ ...command, env }) }, cwd);
+}
+
+/**
+ * Returns the URL to which `git push` in a folder sends a branch, as it is configured.
+ *
+ * @throws GatewayError INVALID_STATE if the folder has no such remote
+ */
+export async function folderRemoteUrl(folder: string, branch: string): Promise<string> {
+  const entries = (await userGit(folder).text(["config", "--list", "-z"])).split("\0");
+  const settings = new Map(entries.map((entry) => [entry.split("\n", 1)[0] ?? "", entry.slice(entry.indexOf("\n") + 1)]));
+  const names = [...settings.keys()].flatMap((key) => /^remote\.(.+)\.url$/.exec(key)?.[1] ?? []);
+  const preferred = [`branch.${branch}.pushremote`, "remote.pushdefault", `branch.${branch}.remote`].map((key) => settings.get(key));
+  const name = [...preferred, "origin", names.length === 1 ? names[0] : undefined].find((each) => names.includes(each ?? ""));
+  const url = name && (settings.get(`remote.${name}.pushurl`) ?? settings.get(`remote.${name}.url`));
+  if (url) return url;
+  throw new GatewayError("INVALID_STATE", "The folder has no remote `origin`. Add one, or bring the commit into the folder as a branch.");
+}
+
+/** Returns a URL after the user's `insteadOf` rules. */
+export function expandedUrl(folder: string, url: string): Promise<string> {
+  return userGit(folder).text(["ls-remote", "--get-url", "--", url]);
+}
+
+/** Returns the way to a folder's remote. Git runs in the folder for its configuration. A push to a URL writes no ref there. */
+export function folderRemote(folder: string, url: string, store: string): PushRemote {
+  // Quoted, because a colon would separate two paths.
+  const git = userGit(folder, { GIT_ALTERNATE_OBJECT_DIRECTORIES: JSON.stringify(join(store, "objects")) });
+  return { url, git, gitIn: (other) => userGit(other) };
+}

@@ -1,0 +1,152 @@
+import { resolve } from "node:path";
+import { LIMITS } from "../../../../../generated/gateway/limits.ts";
+import type { NewPush } from "../../../../../generated/gateway/types.ts";
+import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
+import type { Layout } from "../../../../core/storage/layout.ts";
+import { isAncestor, isSessionCommit, resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
+import type { CheckpointStore, Checkpoints } from "../../../../sessions/git/checkpoints.ts";
+import { Git, GitError } from "../../../../sessions/git/git.ts";
+import type { SessionRuntime } from "../../../../sessions/session-runtime.ts";
+import type { Origin } from "../../origins/origin.ts";
+import type { Remotes } from "../../origins/remotes.ts";
+import { defaultBranchOf } from "../../origins/session-branches.ts";
+import { folderRemote, folderRemoteUrl } from "./folder-remote.ts";
+import { type BranchSources, mayPushTo } from "./github-branch.ts";
+import { pushLfsContent } from "./lfs-push.ts";
+import { divergedBranch, type PushRemote, pushBranch, remoteBranches } from "./remote-branches.ts";
+
+/** Maximum duration of a push, in ms. */
+const PUSH_MS = 3 * LIMITS.cloneTimeout;
+
+export interface PusherOptions extends BranchSources {
+  readonly layout: Layout;
+  readonly checkpoints: Pick<Checkpoints, "storeOf" | "take">;
+  readonly remotes: Pick<Remotes, "forGateway">;
+}
+
+export interface PushRequest extends NewPush {
+  readonly session: SessionRuntime;
+  readonly origin: Origin;
+  /** For a session with `repository`: the branch to use if the session may push to it. */
+  readonly preferred: string | null;
+  /** Branch that a pull request will be for. It must exist, and lack the commit. */
+  readonly base?: string;
+  readonly signal: AbortSignal;
+}
+
+export interface Pushed {
+  readonly branch: string;
+  /** Commit of the branch before the push; undefined if it did not exist. */
+  readonly previous: string | undefined;
+}
+
+/** A push that has reached its server. */
+interface Attempt extends PushRequest {
+  readonly store: CheckpointStore;
+  readonly remote: PushRemote;
+  readonly branches: ReadonlyMap<string, string>;
+}
+
+/** Pushes commits from the stores of sessions. Run one push of a session at a time. */
+export class Pusher {
+  readonly #options: PusherOptions;
+
+  constructor(options: PusherOptions) {
+    this.#options = options;
+  }
+
+  /** @throws GatewayError NOT_FOUND, CONFLICT, INVALID_MESSAGE, INVALID_STATE; errors of the integration */
+  async push(request: PushRequest): Promise<Pushed> {
+    const limit = AbortSignal.timeout(PUSH_MS);
+    const signal = AbortSignal.any([request.signal, limit]);
+    try {
+      const store = await this.#storeWith({ ...request, signal });
+      return await this.#withRemote(request, store, async (remote) =>
+        this.#push({ ...request, signal, store, remote, branches: await remoteBranches(remote, signal) }),
+      );
+    } catch (error) {
+      if (limit.aborted) throw new GatewayError("INVALID_STATE", `Pushing took longer than ${PUSH_MS / 60_000} minutes.`);
+      throw error instanceof GitError ? new GatewayError("INVALID_STATE", error.message) : error;
+    }
+  }
+
+  /** Returns the session's store, once it has the commit. */
+  async #storeWith({ session, origin: { tenantId }, commit, signal }: PushRequest): Promise<CheckpointStore> {
+    const { checkpoints } = this.#options;
+    const store = await checkpoints.storeOf(tenantId, session.record);
+    if (await isSessionCommit(store, commit)) return store;
+    // The commit may be newer than the last checkpoint.
+    await checkpoints.take(tenantId, session, signal);
+    if (await isSessionCommit(store, commit)) return store;
+    throw new GatewayError("NOT_FOUND", `The session has no commit ${commit}.`, {
+      details: [{ path: "/commit", message: "must be a commit of the session" }],
+    });
+  }
+
+  async #withRemote({ origin, session }: PushRequest, store: CheckpointStore, work: (remote: PushRemote) => Promise<Pushed>) {
+    if (origin.kind === "folder") {
+      return work(folderRemote(origin.location, await folderRemoteUrl(origin.location, session.record.source?.ref ?? ""), store.path));
+    }
+    return this.#options.remotes.forGateway(origin, ({ url, environment }) =>
+      work({ url, git: store.git.with(environment), gitIn: (folder) => Git.outside(folder, environment) }),
+    );
+  }
+
+  async #push(attempt: Attempt): Promise<Pushed> {
+    const { session, origin, preferred, base, branches } = attempt;
+    const { id: sessionId, source, repository } = session.record;
+    const own = source?.branch ?? defaultBranchOf(sessionId);
+    if (base === own) throw invalidField("/base", "must not be the branch of the session");
+    if (base !== undefined) await checkBase(attempt, base);
+    if (repository !== null && preferred !== null && preferred !== base) {
+      const exists = branches.has(preferred);
+      if (await mayPushTo(this.#options, { tenantId: origin.tenantId, sessionId, repository, name: preferred }, exists)) {
+        if (exists) return this.#update(attempt, preferred);
+        if (await this.#create(attempt, preferred)) return { branch: preferred, previous: undefined };
+      }
+    }
+    return this.#update(attempt, own);
+  }
+
+  /** Returns false if somebody else was faster, or the server does not permit the name. */
+  async #create(attempt: Attempt, branch: string): Promise<boolean> {
+    const { remote, commit, signal, session } = attempt;
+    await this.#pushLfs(attempt, branch);
+    const isCreated = await pushBranch(remote, { commit, branch, lease: "" }, signal).catch((error: unknown) => {
+      if (error instanceof GitError) return false;
+      throw error;
+    });
+    if (isCreated) await this.#options.branches.add(session.record.id, [branch]);
+    return isCreated;
+  }
+
+  async #update(attempt: Attempt, branch: string): Promise<Pushed> {
+    const { remote, commit, replaces, signal } = attempt;
+    const previous = attempt.branches.get(branch);
+    if (previous === commit) return { branch, previous };
+    await this.#pushLfs(attempt, branch);
+    const lease = replaces !== undefined && replaces === previous ? { lease: replaces } : {};
+    if (await pushBranch(remote, { commit, branch, ...lease }, signal)) return { branch, previous };
+    throw divergedBranch(branch, (await remoteBranches(remote, signal)).get(branch));
+  }
+
+  #pushLfs({ remote, store, commit, branches, session, origin, signal }: Attempt, branch: string): Promise<void> {
+    const { layout } = this.#options;
+    const folders = [resolve(layout.workspace(session.record.id)), ...(origin.kind === "folder" ? [origin.location] : [])];
+    const scratch = resolve(layout.session(session.record.id), "lfs-push");
+    return pushLfsContent(remote, { store, mirror: origin.mirror, commit, branch, branches, folders, scratch, signal });
+  }
+}
+
+/** Rejects a pull request that the host would reject, before its branch is pushed. */
+async function checkBase({ store, branches, commit }: Attempt, base: string): Promise<void> {
+  const tip = branches.get(base);
+  if (tip === undefined) {
+    const message = `The server has no branch ${base}. Push that branch first, or choose another base.`;
+    throw invalidField("/base", "must be a branch at the server", message);
+  }
+  const [known] = await resolveRevisions(store.git, [`${tip}^{commit}`]);
+  if (known === tip && (await isAncestor(store.git, commit, tip))) {
+    throw new GatewayError("INVALID_STATE", `There is nothing to propose: ${base} contains the commit. Commit the changes first.`);
+  }
+}

@@ -1,0 +1,52 @@
+import { GatewayError } from "../../../../core/request/gateway-error.ts";
+import { safeMessage } from "../../../../core/security/error-message.ts";
+import { expectSuccess, type Git, GitError } from "../../../../sessions/git/git.ts";
+
+/** A repository at a server, and the way to it. */
+export interface PushRemote {
+  readonly url: string;
+  /** Git that has the objects of the session's store, and reaches the URL. */
+  readonly git: Git;
+  /** Returns git that reaches the URL from another repository. */
+  readonly gitIn: (folder: string) => Git;
+}
+
+/** Lists the branches at a server with their commits. @throws GitError */
+export async function remoteBranches({ git, url }: PushRemote, signal: AbortSignal): Promise<Map<string, string>> {
+  const { output, ...exit } = await git.run(["ls-remote", "--heads", "--", url], { signal });
+  expectSuccess(exit, "The repository's server cannot be read.");
+  const lines = output.toString().matchAll(/^([0-9a-f]{40})\trefs\/heads\/(.+)$/gm);
+  return new Map([...lines].map(([, commit = "", name = ""]) => [name, commit]));
+}
+
+/**
+ * Writes one branch, and no tags.
+ *
+ * @param lease the commit that may be replaced; empty if the branch must not exist
+ * @returns false if the branch has commits that would be lost, or another commit than the lease
+ * @throws GitError with the reason of the server
+ */
+export async function pushBranch(
+  { git, url }: PushRemote,
+  { commit, branch, lease }: { readonly commit: string; readonly branch: string; readonly lease?: string },
+  signal: AbortSignal,
+): Promise<boolean> {
+  const ref = `refs/heads/${branch}`;
+  const options = ["--porcelain", "--no-verify", "--no-follow-tags", "--recurse-submodules=no"];
+  if (lease !== undefined) options.push(`--force-with-lease=${ref}:${lease}`);
+  const { exitCode, output, lines } = await git.run(["push", ...options, "--", url, `${commit}:${ref}`], { signal });
+  if (exitCode === 0) return true;
+  const summary = /^!\t[^\t]*\t(.*)$/m.exec(output.toString())?.[1] ?? "";
+  if (/^\[rejected\] \((non-fast-forward|fetch first|stale info)\)/.test(summary)) return false;
+  // The server's own words come first, because the message may be truncated. Lines with the URL would name the proxy.
+  const reasons = lines.filter((line) => !/^(error: failed to push|hint: |To )/.test(line));
+  const text = [...reasons.map((line) => line.replace(/^(remote|fatal|error):\s*/, "").trim()), summary].filter(Boolean).join(" ");
+  throw new GitError(safeMessage(`The branch ${branch} cannot be pushed: ${text}`));
+}
+
+/** Returns the error for a branch whose commit `tip` would be lost. */
+export function divergedBranch(branch: string, tip: string | undefined): GatewayError {
+  if (tip === undefined) return new GatewayError("CONFLICT", `The branch ${branch} was deleted at the server meanwhile. Try again.`);
+  const message = `The branch ${branch} has other commits at the server. Ask the agent to merge them, or confirm that they are replaced.`;
+  return new GatewayError("CONFLICT", message, { details: [{ path: "/replaces", message: `must be ${tip}` }] });
+}

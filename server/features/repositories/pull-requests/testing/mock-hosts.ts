@@ -1,0 +1,167 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { text } from "node:stream/consumers";
+import { GitServer, git } from "../../../../test/fixtures/git-repository.ts";
+
+/** A host with the repository `acme/website`, and what other people do there. */
+export interface TestHost {
+  readonly kind: "github" | "gitlab" | "gitea";
+  readonly location: string;
+  readonly token: string;
+  /** URL by which a colleague pushes. */
+  readonly pushUrl: string;
+  reportFailure(commit: string): Promise<unknown>;
+  close(number: number): Promise<unknown>;
+}
+
+type Fields = Record<string, unknown>;
+type Answer = readonly [status: number, body: unknown];
+interface Stored {
+  readonly number: number;
+  readonly head: string;
+  base: string;
+  title: string;
+  body: string | null;
+  draft: boolean;
+  isOpen: boolean;
+}
+
+const TOKEN = "made-up-token-of-the-host";
+const CREATED_AT = "2026-03-12T09:20:00Z";
+const NOT_FOUND: Answer = [404, { message: "Not Found" }];
+
+/** The pull requests of GitHub or GitLab, over a repository that git serves. Also rejects fields that the services would ignore. */
+export class MockHost implements TestHost {
+  readonly kind: "github" | "gitlab";
+  readonly token = TOKEN;
+  readonly location: string;
+  readonly pushUrl: string;
+  /** Requests to the API, as `METHOD PATH STATUS`. */
+  readonly answered: string[] = [];
+  readonly #pulls: Stored[] = [];
+  readonly #failed = new Set<string>();
+
+  private constructor(kind: MockHost["kind"], location: string, path: string) {
+    this.kind = kind;
+    this.location = location;
+    this.pushUrl = path;
+  }
+
+  static async start(kind: MockHost["kind"]): Promise<MockHost> {
+    const server = await GitServer.start({ password: TOKEN });
+    const host = new MockHost(kind, await server.add("acme/website"), server.pathOf("acme/website"));
+    server.intercept = (request, response) => {
+      if (!request.url?.startsWith("/api/")) return false;
+      void host.#answer(request, response);
+      return true;
+    };
+    return host;
+  }
+
+  async reportFailure(commit: string): Promise<void> {
+    this.#failed.add(commit);
+  }
+
+  async close(number: number): Promise<void> {
+    Object.assign(this.#pulls[number - 1] ?? {}, { isOpen: false });
+  }
+
+  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { pathname, searchParams } = new URL(request.url ?? "", this.location);
+    const fields = JSON.parse((await text(request)) || "{}") as Fields;
+    const route = `${request.method} ${pathname}`;
+    const isAuthorized = request.headers.authorization === `${this.kind === "github" ? "token" : "Bearer"} ${TOKEN}`;
+    const answer = () => (this.kind === "github" ? this.#github(route, searchParams, fields) : this.#gitlab(route, searchParams, fields));
+    const [status, body] = isAuthorized ? await answer() : [401, { message: "Unauthorized" }];
+    const content = JSON.stringify(body);
+    const etag = `"${Buffer.from(content).toString("base64url")}"`;
+    const isKnown = request.method === "GET" && request.headers["if-none-match"] === etag;
+    this.answered.push(`${route} ${isKnown ? 304 : status}`);
+    response.writeHead(isKnown ? 304 : status, { "content-type": "application/json", etag }).end(isKnown ? "" : content);
+  }
+
+  async #github(fullRoute: string, query: URLSearchParams, fields: Fields): Promise<Answer> {
+    const route = fullRoute.replace("/api/v3/repos/acme/website", "");
+    const invalid = (message: string): Answer => [422, { message: "Validation Failed", errors: [{ code: "custom", message }] }];
+    const view = async ({ number, title, body, draft, head, base, isOpen }: Stored) => ({
+      ...{ number, node_id: `PR_${number}`, title, body, draft, state: isOpen ? "open" : "closed", merged_at: null },
+      ...{ html_url: `${this.location}/pull/${number}`, user: { login: "acme-agents" }, created_at: CREATED_AT },
+      ...{ head: { ref: head, sha: await this.#tip(head) }, base: { ref: base } },
+    });
+    const [, commit = "", list] = /^GET \/commits\/(\w+)\/(check-runs|status)$/.exec(route) ?? [];
+    const runs = this.#failed.has(commit) ? [{ name: "test", status: "completed", conclusion: "failure", html_url: null }] : [];
+    if (list !== undefined) return [200, list === "status" ? { statuses: [] } : { check_runs: runs }];
+    if (route === "POST /api/graphql") {
+      const found = this.#pulls.find(({ number }) => `PR_${number}` === (fields["variables"] as Fields)["id"]);
+      Object.assign(found ?? {}, { draft: String(fields["query"]).includes("convertPullRequestToDraft") });
+      return [200, { data: {} }];
+    }
+    if (route === "GET /pulls") {
+      const open = this.#pulls.filter(({ isOpen, head }) => isOpen && `acme:${head}` === query.get("head"));
+      return [200, await Promise.all(open.map(view))];
+    }
+    if (route === "POST /pulls") {
+      if (!fits(fields, ["head", "base", "title"], ["body", "draft"])) return invalid("Invalid request.");
+      const [head, base] = [String(fields["head"]), String(fields["base"])];
+      const [from, to] = [await this.#tip(head), await this.#tip(base)];
+      if (from === null || to === null) return invalid("A branch does not exist.");
+      if ((await git(this.pushUrl, "rev-list", `${to}..${from}`)) === "") return invalid(`No commits between ${base} and ${head}`);
+      if (this.#hasOpen(head, base)) return invalid(`A pull request already exists for acme:${head}.`);
+      return [201, await view(this.#add({ ...fields, head, base }))];
+    }
+    const found = this.#pulls[Number(/^(?:GET|PATCH) \/pulls\/(\d+)$/.exec(route)?.[1]) - 1];
+    if (found === undefined) return NOT_FOUND;
+    if (!fits(fields, [], ["title", "body", "base"])) return invalid("Invalid request.");
+    return [200, await view(Object.assign(found, fields))];
+  }
+
+  async #gitlab(fullRoute: string, query: URLSearchParams, fields: Fields): Promise<Answer> {
+    const route = fullRoute.replace(/\/api\/v4\/projects\/(acme%2Fwebsite|7)/, "");
+    const view = async ({ number, title, body, head, base, isOpen }: Stored) => {
+      const sha = (await this.#tip(head)) ?? "";
+      const pipeline = { id: 1, project_id: 7, sha, ref: head, status: "failed", web_url: `${this.location}/-/pipelines/1` };
+      return {
+        ...{ iid: number, title, description: body, state: isOpen ? "opened" : "closed", source_branch: head, target_branch: base, sha },
+        ...{ source_project_id: 7, target_project_id: 7, author: { username: "acme-agents" }, created_at: CREATED_AT },
+        ...{ web_url: `${this.location}/-/merge_requests/${number}`, head_pipeline: this.#failed.has(sha) ? pipeline : null },
+      };
+    };
+    const stored = { title: fields["title"], body: fields["description"], base: fields["target_branch"] };
+    if (route === "GET ") return [200, { id: 7, path_with_namespace: "acme/website" }];
+    if (route === "GET /pipelines/1/jobs") return [200, [{ name: "test", status: "failed", allow_failure: false }]];
+    if (route === "GET /pipelines/1/bridges") return [200, []];
+    if (route === "GET /merge_requests") {
+      if (query.get("state") !== "opened") return [400, { error: "state does not have a valid value" }];
+      return [200, await Promise.all(this.#pulls.filter(({ isOpen, head }) => isOpen && head === query.get("source_branch")).map(view))];
+    }
+    if (route === "POST /merge_requests") {
+      if (!fits(fields, ["source_branch", "target_branch", "title"], ["description"])) return [400, { error: "a field is invalid" }];
+      const head = String(fields["source_branch"]);
+      if (this.#hasOpen(head, String(stored.base))) return [409, { message: ["Another open merge request already exists"] }];
+      return [201, await view(this.#add({ ...stored, head }))];
+    }
+    const found = this.#pulls[Number(/^(?:GET|PUT) \/merge_requests\/(\d+)$/.exec(route)?.[1]) - 1];
+    if (found === undefined) return NOT_FOUND;
+    if (!fits(fields, [], ["title", "description", "target_branch"])) return [400, { error: "a field is invalid" }];
+    return [200, await view(Object.assign(found, route.startsWith("PUT") ? stored : {}))];
+  }
+
+  #add(fields: Fields): Stored {
+    const added = { number: this.#pulls.length + 1, body: null, draft: false, isOpen: true, ...fields } as Stored;
+    this.#pulls.push(added);
+    return added;
+  }
+
+  #hasOpen(head: string, base: string): boolean {
+    return this.#pulls.some((each) => each.isOpen && each.head === head && each.base === base);
+  }
+
+  #tip(branch: string): Promise<string | null> {
+    return git(this.pushUrl, "rev-parse", "--verify", `refs/heads/${branch}`).catch(() => null);
+  }
+}
+
+function fits(fields: Fields, required: readonly string[], optional: readonly string[]): boolean {
+  const isKnown = ([name, value]: [string, unknown]) =>
+    [...required, ...optional].includes(name) && typeof value === (name === "draft" ? "boolean" : "string");
+  return required.every((name) => fields[name]) && Object.entries(fields).every(isKnown);
+}

@@ -1,0 +1,20 @@
+import type { Fixture } from "../../../../test/endpoints/fixture.ts";
+import type { TestTenant } from "../../../../test/endpoints/test-tenant.ts";
+import { checkout } from "../../../integrations/github/testing/github.fixture.ts";
+
+async function committed(tenant: TestTenant) {
+  const { path } = await checkout(tenant);
+  const { commit } = await tenant.call("Checkouts.read", { path });
+  return { path, body: { commit } };
+}
+
+export default {
+  requests: {
+    SessionPullRequests: committed,
+    "SessionPullRequests.read": async (tenant) => {
+      const { path, body } = await committed(tenant);
+      await tenant.call("SessionPullRequests.propose", { path, body });
+      return { path };
+    },
+  },
+} satisfies Fixture;
