@@ -39,6 +39,11 @@ export function borrowObjects(root: string, mirror: string, finalRoot = root): P
   return writeWorkspaceFile(root, ALTERNATES, alternatesLine(join(finalRoot, ".git"), mirror));
 }
 
+/** Whether a repository borrows objects. */
+export async function borrows(root: string): Promise<boolean> {
+  return (await statWorkspaceEntry(root, ALTERNATES)) !== null;
+}
+
 /** Gives a repository the refs of a fresh clone, unless it has packed refs. Its own refs take precedence. */
 export async function writeRefs(root: string, mirror: string, refs: Refs, ref: string): Promise<void> {
   if ((await statWorkspaceEntry(root, ".git/packed-refs")) !== null) return;

@@ -4,7 +4,7 @@ import { whenNotHeld } from "../../../core/util/work-guard.ts";
 import { moveToWorkspace, removeTreeInside } from "../../../files/workspace/workspace.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { folderGit } from "../origins/folder-git.ts";
-import { ALTERNATES, borrowObjects, type Refs, writeRefs } from "./clone-config.ts";
+import { ALTERNATES, borrowObjects, borrows, type Refs, writeRefs } from "./clone-config.ts";
 import { type ClonePlace, gitIn } from "./clone-place.ts";
 import { copyObjects, textOrNull } from "./git-data.ts";
 import type { readUncommitted } from "./uncommitted.ts";
@@ -51,8 +51,9 @@ export async function clone(place: ClonePlace, { mirror, refs, ref, branch, unco
   if (uncommitted !== null) await git.bytes(["read-tree", "--reset", uncommitted.index], { signal });
 }
 
-/** Copies the borrowed objects into a clone, for a sandbox that cannot mount the mirror. */
+/** Copies the borrowed objects into a clone, so that it no longer needs the mirror. */
 export async function dissociate(place: ClonePlace): Promise<void> {
+  if (!(await borrows(place.root))) return;
   await gitIn(place).bytes(["repack", "-a", "-d", "--quiet"], { signal: place.signal });
   await removeTreeInside(place.root, ALTERNATES);
 }

@@ -100,4 +100,10 @@ test("an empty repository, submodules and files of Git LFS come from the folder"
   expect(await shell(id, "cat vendor/*/lib.txt a.bin; git status -s; touch a.bin")).toBe("library\nlarge");
   const checkpoint = client.heard.findLast((event) => event.type === "checkpoint.created");
   expect(checkpoint?.tree).toBe(await git(folder, "rev-parse", "HEAD^{tree}"));
+
+  await shell(id, "echo changed > a.bin");
+  const turnId = client.heard.findLast((event) => event.type === "turn_started")?.turnId;
+  expect((await gateway.request("POST", `/api/v1/sessions/${id}/rewind`, { body: { turnId } })).status).toBe(200);
+  const fork = (await (await gateway.request("POST", `/api/v1/sessions/${id}/fork`, { body: {} })).json()) as { id: string };
+  for (const one of [id, fork.id]) expect(await shell(one, "cat vendor/*/lib.txt a.bin; git status -s")).toBe("library\nlarge");
 });

@@ -3,6 +3,7 @@ import { copyToWorkspace, statWorkspaceEntry, writeWorkspaceFile } from "../../.
 import { gitFailure } from "../../../sessions/git/git.ts";
 import { LARGE_FILES_MARK } from "../../../sessions/git/work-tree.ts";
 import { folderGit } from "../origins/folder-git.ts";
+import { dissociate } from "./clone.ts";
 import { addSections } from "./clone-config.ts";
 import { type ClonePlace, gitIn, isProxied } from "./clone-place.ts";
 import { recordsOf, someOf, textOrNull } from "./git-data.ts";
@@ -22,6 +23,8 @@ export async function addLargeFiles(place: ClonePlace): Promise<string[]> {
   if ((await textOrNull(git, ["lfs", "version"], signal)) === null) {
     return [`Git LFS is not installed on the gateway's machine, so these files are pointers: ${someOf(tracked)}.`];
   }
+  // Git LFS 3.3 does not find objects that are borrowed by a relative path.
+  await dissociate(place);
   // A missing object must not make the agent's checkouts fail.
   await addSections(root, { 'filter "lfs"': FILTER, lfs: { skipDownloadErrors: "true" } });
   await writeWorkspaceFile(root, LARGE_FILES_MARK, "");

@@ -15,7 +15,7 @@ import type { Origin } from "../origins/origin.ts";
 import type { Origins } from "../origins/origins.ts";
 import type { Remote, Remotes } from "../origins/remotes.ts";
 import { clone, dissociate, moveClone } from "./clone.ts";
-import { ALTERNATES, type Author, borrowObjects, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
+import { type Author, borrowObjects, borrows, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
 import type { ClonePlace } from "./clone-place.ts";
 import { copyFiles } from "./copy-files.ts";
 import { addLargeFiles } from "./large-files.ts";
@@ -93,7 +93,7 @@ export class WorkspaceFiller {
         await limitedDownload(limits, root, async (limited) => {
           const place: ClonePlace = { sandbox, root, folder, url, environment, proxyPort: gitProxy?.port, signal: limited };
           if (!isRestored) notes.push(...(await this.#clone(place, session, { mirror: base.mirror, ref }, mirror !== null)));
-          else if (mirror !== null && (await statWorkspaceEntry(root, ALTERNATES)) !== null)
+          else if (mirror !== null && (await borrows(root)))
             await writeRefs(root, mirror, await refsOf(mirror, limited), ref);
           await writeConfig(root, settings);
           notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
@@ -102,7 +102,7 @@ export class WorkspaceFiller {
         if (isRestored) return;
         // Nothing may change the folder between its check and its move.
         await sandbox.close();
-        if (mirror !== null) await borrowObjects(root, mirror, workspace);
+        if (await borrows(root)) await borrowObjects(root, base.mirror, workspace);
         await moveClone(root, workspace);
       });
     await (origin === null || folder !== null ? fillWith({}) : remotes.forGateway(origin, fillWith));
