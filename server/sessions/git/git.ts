@@ -1,4 +1,4 @@
-import type { Readable } from "node:stream";
+import { PassThrough, type Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
 import { type Command, ProcessGroup, type RunningProcess } from "../../agents/process/process-group.ts";
@@ -113,10 +113,13 @@ export class Git {
     signal?.throwIfAborted();
     const env = { ...minimalEnvironment(process.env), ...ISOLATED, ...this.#environment, ...call.environment };
     const git = await this.#start({ command: "git", args, cwd: this.#cwd, env, shell: false });
+    // Node discards the output of a process that exits before anybody reads it.
+    const output = new PassThrough();
+    pipeline(git.stdout, output).catch(() => undefined);
     const failures: unknown[] = [];
     const fail = (error: unknown) => {
       failures.push(error);
-      git.stdout.resume();
+      output.resume();
       void git.end(GRACE_MS);
     };
     const abort = () => fail(signal?.reason);
@@ -126,7 +129,7 @@ export class Git {
     const [{ exitCode }, lines] = await Promise.all([
       git.ended,
       lastLines(git.stderr, onLine),
-      consume(git.stdout).catch(fail),
+      consume(output).catch(fail),
       write(input, git, fail),
     ]);
     signal?.removeEventListener("abort", abort);

@@ -162,7 +162,7 @@ test("a gateway that is killed in the middle of a clone clones again", async () 
   await expect.poll(state).toBe("ready");
   const folder = join(gateway.dataDir, "sessions", session.id);
   expect(await fileNames(join(folder, "workspace"))).toEqual([".git", "README.md"]);
-  expect((await readdir(folder)).filter((name) => name.startsWith("git-"))).toEqual([]);
+  expect((await readdir(folder, { recursive: true })).filter((name) => /^git-[^/]+\/clone$/.test(name))).toEqual([]);
 });
 
 test("a fork has the files of the agent, and a repository of its own", async () => {

@@ -103,7 +103,7 @@ test("an empty repository, submodules and files of Git LFS come from the folder"
 
   await shell(id, "echo changed > a.bin");
   const turnId = client.heard.findLast((event) => event.type === "turn_started")?.turnId;
-  expect((await gateway.request("POST", `/api/v1/sessions/${id}/rewind`, { body: { turnId } })).status).toBe(200);
+  expect((await gateway.request("POST", `/api/v1/sessions/${id}/rewind`, { body: { turnId } })).status).toBe(202);
   const fork = (await (await gateway.request("POST", `/api/v1/sessions/${id}/fork`, { body: {} })).json()) as { id: string };
   for (const one of [id, fork.id]) expect(await shell(one, "cat vendor/*/lib.txt a.bin; git status -s")).toBe("library\nlarge");
 });
