@@ -77,6 +77,8 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     reason: "The request is about everything that the statement reads: an export, a report, a whole conversation or workspace.",
     statements: [
       "server/billing/usage-report.ts: FROM usage",
+      "server/sessions/changes/checkpoint-history.ts: AS moment",
+      "server/sessions/changes/checkpoint-history.ts: 'commit.delivered'",
       "server/sessions/history/history.ts: SELECT count(*) AS messages",
       "server/sessions/history/history.ts: WHERE type = 'session_rewound'",
       "server/sessions/restoring/rewind-queries.ts: WITH earlier",
@@ -85,6 +87,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/sessions/session-store.ts: WHERE is_copying = 0 ORDER BY id",
       "server/files/workspace/file-versions.ts: deleted FROM files",
     ],
+  },
+  {
+    reason: "Stops at the first checkpoint from one end of the log. Each turn of a session with a repository has one.",
+    statements: ["server/sessions/changes/checkpoint-history.ts: 'checkpoint.created' ORDER BY seq"],
   },
   {
     reason: "Searches for a text, or by similarity, which no index can do.",

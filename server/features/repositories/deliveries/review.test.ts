@@ -1,0 +1,129 @@
+import { mkdir, rename, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { Changes, CommitReceipt, FileDiff } from "../../../../generated/gateway/types.ts";
+import { AgentCatalogue } from "../../../agents/catalogue.ts";
+import { commitFiles, createRepository, GitServer } from "../../../test/fixtures/git-repository.ts";
+import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { sh, startReview } from "./testing/test-review.ts";
+
+test("changes equal a pull request after merging main, git replace, a rewind, and the end of the base", async () => {
+  const folder = await createRepository({ a: "1\n" });
+  await sh(folder, "git checkout -qb topic");
+  const { client, session, call, changes, paths, turn, work } = await startReview(folder);
+  await turn("echo 2 > a; git commit -qam Two");
+  await client.next("session_updated", (event) => event.session.changes?.files === 1);
+  await commitFiles(folder, { colleague: "x\n" });
+  await work(
+    "git fetch -q origin; git merge -q --no-edit origin/topic; git replace $(git rev-parse HEAD:a) $(git rev-parse origin/topic:a)",
+  );
+  const merged = await changes();
+  expect(merged).toMatchObject({
+    items: [{ path: "a", additions: 1, deletions: 1 }],
+    hasUncommitted: false,
+    commits: [{}, { subject: "Two" }],
+  });
+  expect(merged.warning).toBeUndefined();
+  expect(await call("GET", `/changes/diff?from=${merged.from}&to=${merged.to}&path=a`)).toMatchObject({ newContent: "2\n" });
+
+  const { turnId } = await client.runTurn(session.id, "echo x > mistake; git add mistake; git commit -qm Mistake");
+  expect(await call("POST", "/rewind", { turnId })).not.toHaveProperty("code");
+  expect(await paths()).toEqual(["a"]);
+  expect(await changes(`scope=turn&turnId=${turnId}`)).toMatchObject({ items: [{ path: "mistake" }], commits: [{ subject: "Mistake" }] });
+
+  await call("POST", "/deliveries", { commit: merged.head, how: "merge" });
+  expect(await paths()).toEqual([]);
+  await sh(folder, "git checkout -q main; git branch -qD topic");
+  expect(await changes()).toMatchObject({ totals: { files: 2 }, warning: expect.stringContaining("no longer exists") });
+  await rename(folder, `${folder}-moved`);
+  await call("POST", "/archive");
+  expect(await changes()).toMatchObject({ totals: { files: 2 }, warning: expect.stringContaining("may appear as changes") });
+});
+
+test("every kind of file is listed, compared and patched, and later pages keep their trees", async () => {
+  const folder = await createRepository({ old: "1\n2\n3\n4\n5\n", run: "x\n", crlf: "a\r\nb\r\n", gone: "bye" });
+  const { gateway, url, call, changes, work } = await startReview(folder);
+  await work(`mv old ':(new) "ü"'; chmod +x run; rm gone; ln -s /etc/hostname link; printf 'a\\r\\nc\\r\\n' > crlf; printf '\\0' > bin
+    printf 'caf\\351\\n' > "$(printf 'n\\351')"; echo '* -diff' > .gitattributes; mkdir .husky; echo x > .husky/pre-push; seq 700000 > huge`);
+  const first = await changes("limit=4");
+  await work("echo later > later");
+  const rest = await changes(`cursor=${first.nextCursor}`);
+  expect([...first.items, ...rest.items]).toMatchObject([
+    { path: ".gitattributes", uncommitted: true },
+    { path: ".husky/pre-push", hook: true },
+    { path: ':(new) "ü"', oldPath: "old", change: "renamed", additions: 0 },
+    { path: "bin", binary: true },
+    { path: "crlf", additions: 1, deletions: 1, binary: false },
+    { path: "gone", change: "deleted" },
+    { path: "huge", additions: 700000 },
+    { path: "link", mode: "link" },
+    { path: "n\\xe9" },
+    { path: "run", mode: "executable", oldMode: "file" },
+  ]);
+  const range = `from=${first.from}&to=${first.to}`;
+  const diff = (path: string) => call<FileDiff>("GET", `/changes/diff?${range}&path=${encodeURIComponent(path)}`);
+  expect((await diff("crlf")).hunks).toEqual([{ oldStart: 1, oldLines: 2, newStart: 1, newLines: 2, lines: [" a\r", "-b\r", "+c\r"] }]);
+  expect((await diff("gone")).hunks).toMatchObject([{ newStart: 0, lines: ["-bye", "\\ No newline at end of file"] }]);
+  expect(await diff("n\\xe9")).toMatchObject({ newContent: "café\n" });
+  expect(await diff("huge")).toEqual({ hunks: [], binary: false, tooLarge: true });
+  expect(await diff("later")).toMatchObject({ code: "FILE_NOT_FOUND" });
+  expect(await call("GET", `/changes/patch?from=${first.from}&to=${"1".repeat(40)}`)).toMatchObject({ code: "NOT_FOUND" });
+  await writeFile(join(folder, "../patch"), await (await gateway.request("GET", `${url}/changes/patch?${range}`)).bytes());
+  expect(await sh(folder, "git apply --index ../patch 2>/dev/null; git write-tree")).toBe(first.to);
+});
+
+test("a commit has the reviewed files, runs hooks, and leaves the other files as they were", async () => {
+  const folder = await createRepository({ a: "1\n", b: "1\n" });
+  await sh(folder, "git config user.name Grace; git config user.email grace@example.com");
+  const { client, session, call, changes, paths, work } = await startReview(folder);
+  const commit = async (fields: object = {}) =>
+    call<CommitReceipt>("POST", "/commits", { message: "#1 Fix", tree: (await changes("scope=uncommitted")).to, ...fields });
+  const hook = (script: string) =>
+    work(`mkdir -p .git/hooks; cd .git/hooks; echo '#!/bin/sh\n${script}' > pre-commit; chmod +x pre-commit`);
+  const { to: outdated } = await changes();
+  await work("echo 2 > a; echo staged > b; git add b; echo 3 > b; echo new > '*'");
+  expect(await commit({ tree: outdated })).toMatchObject({ code: "CONFLICT" });
+  await hook("echo Lint failed; exit 1");
+  expect(await commit()).toMatchObject({ code: "INVALID_STATE", details: [{ message: "Lint failed" }] });
+  expect(await work("git status --porcelain")).toBe(" M a\nMM b\n?? *");
+
+  await hook("true");
+  expect(await commit({ paths: ["*"] })).not.toHaveProperty("expectedTree");
+  expect(await work("git status --porcelain; git log -1 --format='%an %s'")).toBe(" M a\nMM b\nGrace #1 Fix");
+  await hook("echo formatted > a; git add a");
+  const { commit: last, tree, expectedTree } = await commit();
+  expect(await call("GET", `/changes/diff?from=${expectedTree}&to=${tree}&path=a`)).toMatchObject({ newContent: "formatted\n" });
+  expect(await work("git status --porcelain; git rev-parse HEAD")).toBe(last);
+  expect(await commit()).toMatchObject({ code: "INVALID_STATE", detail: "There is nothing to commit." });
+  await client.join(session.id);
+  const { turnId } = await client.runTurn(session.id, "true");
+  expect(await paths(`scope=turn&turnId=${turnId}`)).toEqual([]);
+
+  await hook("true");
+  await work("git checkout -q --detach origin/main; echo other > a; git commit -qam Other; git merge -q - >/dev/null || true");
+  expect(await commit()).toMatchObject({ detail: expect.stringContaining("unresolved") });
+  await work("echo both > a; git add a");
+  await commit();
+  expect(await work("git status --porcelain; git rev-parse HEAD^2")).toBe(last);
+});
+
+test("without a sandbox, a commit runs nothing that an agent without commands may have written", async () => {
+  const catalogue = new AgentCatalogue({ writer: { api: "anthropic", url: (await GitServer.start()).url, model: "none", tools: ["files"] } });
+  const gateway = await startTestGateway({ catalogue });
+  const id = await (await gateway.connect()).createSession("writer");
+  const workspace = join(gateway.dataDir, "sessions", id, "workspace");
+  await mkdir(workspace, { recursive: true });
+  await sh(
+    workspace,
+    `git init -qb main; echo 1 > a; echo 1 > b; git add b; echo '* filter=x' > .gitattributes
+    for name in pre-commit reference-transaction post-index-change; do printf '#!/bin/sh\\ntouch ../ran\\n' > .git/hooks/$name; done
+    chmod +x .git/hooks/*; git config commit.gpgSign true
+    for key in core.fsmonitor filter.x.clean gpg.program; do git config $key .git/hooks/pre-commit; done`,
+  );
+  const changes = async () => (await gateway.request("GET", `/api/v1/sessions/${id}/changes`)).json() as Promise<Changes>;
+  const body = { message: "First", tree: (await changes()).to, paths: ["a"] };
+  expect((await gateway.request("POST", `/api/v1/sessions/${id}/commits`, { body })).status).toBe(200);
+  const items = [{ uncommitted: true }, expect.not.objectContaining({ uncommitted: true }), { uncommitted: true }];
+  expect(await changes()).toMatchObject({ items, commits: [{ subject: "First" }] });
+  expect(await sh(workspace, "test ! -e ../ran; git -c core.fsmonitor=false ls-files")).toBe("a\nb");
+});

@@ -1,0 +1,38 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { startTurn } from "../../../../sessions/testing/sessions.fixture.ts";
+import type { Fixture } from "../../../../test/endpoints/fixture.ts";
+import type { TestTenant } from "../../../../test/endpoints/test-tenant.ts";
+
+/** Returns a session on a folder that has changed two files, and its changes. */
+async function changed(tenant: TestTenant) {
+  const { id: repositoryId } = await tenant.call("Repositories.create");
+  const { sessionId, workspace, end } = await startTurn(tenant, { source: { repositoryId } });
+  for (const name of ["a.txt", "b.txt"]) await writeFile(join(workspace, name), "Changed\n");
+  await end();
+  const path = { sessionId };
+  const { from, to, head } = await tenant.call("SessionChanges.list", { path });
+  return { path, from, to, head };
+}
+
+export default {
+  requests: {
+    "SessionChanges.list": async (tenant) => ({ path: (await changed(tenant)).path }),
+    "SessionChanges.diff": async (tenant) => {
+      const { path, from, to } = await changed(tenant);
+      return { path, query: { from, to, path: "a.txt" } };
+    },
+    "SessionChanges.patch": async (tenant) => {
+      const { path, from, to } = await changed(tenant);
+      return { path, query: { from, to } };
+    },
+    "SessionCommits.create": async (tenant) => {
+      const { path, to } = await changed(tenant);
+      return { path, body: { tree: to } };
+    },
+    "SessionCommits.deliver": async (tenant) => {
+      const { path, head } = await changed(tenant);
+      return { path, body: { commit: head } };
+    },
+  },
+} satisfies Fixture;

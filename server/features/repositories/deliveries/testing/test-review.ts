@@ -1,0 +1,43 @@
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { expect } from "vitest";
+import type { Changes, ProblemDetails, SourceReference } from "../../../../../generated/gateway/types.ts";
+import { registerRepository } from "../../../../test/fixtures/git-repository.ts";
+import { startClones } from "../../clones/testing/test-clones.ts";
+import { authorVariables } from "../user-git.ts";
+
+const USER = { ...authorVariables({ name: "Ada", email: "ada@example.com" }), GIT_CONFIG_GLOBAL: "/dev/null", GIT_CONFIG_NOSYSTEM: "1" };
+
+/** Runs a script in a folder, and returns its output without white space at the end. */
+export async function sh(cwd: string, script: string): Promise<string> {
+  return (await promisify(execFile)("sh", ["-ec", script], { cwd, env: { ...process.env, ...USER } })).stdout.trimEnd();
+}
+
+/** Starts a gateway with a session on a folder. */
+export async function startReview(folder: string, source: Omit<SourceReference, "repositoryId"> = {}) {
+  const { gateway, client, open, shell } = await startClones();
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
+  const session = await open({ source: { repositoryId, ...source } });
+  const url = `/api/v1/sessions/${session.id}`;
+  async function call<Body>(method: string, path: string, body?: object): Promise<Body & Partial<ProblemDetails>> {
+    return (await gateway.request(method, url + path, body === undefined ? {} : { body })).json() as never;
+  }
+  async function changes(query = ""): Promise<Changes> {
+    const answer = await call<Changes>("GET", `/changes?${query}`);
+    expect(answer.code, JSON.stringify(answer)).toBeUndefined();
+    return answer;
+  }
+  return {
+    gateway,
+    client,
+    session,
+    url,
+    call,
+    changes,
+    /** Runs a script as a turn. */
+    turn: (script: string) => shell(session.id, script),
+    /** Runs a script in the workspace, which is faster than a turn. */
+    work: (script: string) => sh(session.workspace, script),
+    paths: async (query = "") => (await changes(query)).items.map(({ path }) => path),
+  };
+}
