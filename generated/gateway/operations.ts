@@ -2794,9 +2794,9 @@ export interface SessionCommitsOperations<Call> {
 
   /**
    * Brings a commit into the folder of the session's repository. No hook of the folder runs. Fails with `CONFLICT`, and changes nothing, if
-   * work in the folder would be lost; each detail names a file, at most 100. Its path is `/how` if the cause is in the folder, and `/commit`
-   * if the agent can remove it. A detail for `/replaces` names the commit by which the caller can confirm that a branch is replaced. Fails
-   * with `INVALID_STATE` if the repository is no folder.
+   * work in the folder would be lost; each detail names a file, at most 100. Its path is `/body/how` if the cause is in the folder, and
+   * `/body/commit` if the agent can remove it. A detail for `/body/replaces` names the commit by which the caller can confirm that a branch
+   * is replaced. Fails with `INVALID_STATE` if the repository is no folder.
    */
   readonly deliver: (input: SessionCommitsDeliverInput, call: Call) => Promise<SessionCommitsDeliverResult>;
 }

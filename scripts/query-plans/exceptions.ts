@@ -90,7 +90,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: "Stops at the first checkpoint from one end of the log. Each turn of a session with a repository has one.",
-    statements: ["server/sessions/changes/checkpoint-history.ts: 'checkpoint.created' ORDER BY seq"],
+    statements: [
+      "server/sessions/changes/checkpoint-history.ts: 'checkpoint.created' ORDER BY seq",
+      "server/sessions/git/checkpoints.ts: FROM events",
+    ],
   },
   {
     reason: "Searches for a text, or by similarity, which no index can do.",

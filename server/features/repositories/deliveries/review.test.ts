@@ -10,11 +10,11 @@ import { sh, startReview } from "./testing/test-review.ts";
 test("changes equal a pull request after merging main, git replace, a rewind, and the end of the base", async () => {
   const folder = await createRepository({ a: "1\n" });
   await sh(folder, "git checkout -qb topic");
-  const { client, session, call, changes, paths, turn, work } = await startReview(folder);
+  const { client, session, call, changes, paths, turn } = await startReview(folder);
   await turn("echo 2 > a; git commit -qam Two");
   await client.next("session_updated", (event) => event.session.changes?.files === 1);
   await commitFiles(folder, { colleague: "x\n" });
-  await work(
+  await turn(
     "git fetch -q origin; git merge -q --no-edit origin/topic; git replace $(git rev-parse HEAD:a) $(git rev-parse origin/topic:a)",
   );
   const merged = await changes();
@@ -108,7 +108,9 @@ test("a commit has the reviewed files, runs hooks, and leaves the other files as
 });
 
 test("without a sandbox, a commit runs nothing that an agent without commands may have written", async () => {
-  const catalogue = new AgentCatalogue({ writer: { api: "anthropic", url: (await GitServer.start()).url, model: "none", tools: ["files"] } });
+  const catalogue = new AgentCatalogue({
+    writer: { api: "anthropic", url: (await GitServer.start()).url, model: "none", tools: ["files"] },
+  });
   const gateway = await startTestGateway({ catalogue });
   const id = await (await gateway.connect()).createSession("writer");
   const workspace = join(gateway.dataDir, "sessions", id, "workspace");
