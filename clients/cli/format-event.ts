@@ -139,6 +139,26 @@ function linesOf(event: SessionItem, { activeTurn: turn, context }: Pick<Session
       return style("yellow", `The MCP server ${oneLine(event.name, TITLE_LENGTH)} is not available. ${harmless(event.reason)}`);
     case "sandbox.limit_exceeded":
       return style("red", `! ${harmless(event.message)}`);
+    case "process.started":
+      return style("dim", `  ${event.purpose === "setup" ? "Set-up" : "Command"}: ${oneLine(event.command, RESULT_LENGTH)}`);
+    case "process.output":
+      return style("dim", `  ${fewLines(event.data, RESULT_LINES).join("\n  ")}`);
+    case "process.exited":
+      return event.exitCode === 0 ? "" : style("red", `  The command failed: ${harmless(event.message ?? `exit code ${event.exitCode}`)}`);
+    case "checkpoint.failed":
+      return style("yellow", `No checkpoint was stored. ${harmless(event.message)}`);
+    case "commit.created":
+      return style("dim", `  ${harmless(event.userId)} committed ${event.commit.slice(0, 7)} ${oneLine(event.subject, TITLE_LENGTH)}`);
+    case "commit.delivered":
+      return style(
+        "dim",
+        `  ${harmless(`${event.userId} delivered ${event.commit.slice(0, 7)}: ${event.how} ${event.branch ?? ""}`).trimEnd()}`,
+      );
+    case "pull_request.updated": {
+      const { number, state, checks, url } = event.pullRequest;
+      const failed = checks.filter((check) => check.state === "failed").map(({ name }) => `, ${name} failed`);
+      return style("dim", `  ${harmless(`Pull request #${number} is ${state}${failed.join("")}: ${url}`)}`);
+    }
     case "context.restored":
       return contextLine(event, style);
     case "sandbox.provisioning":

@@ -126,8 +126,8 @@ test("an image stays with its draft and its prompt, also when the turn is run ag
   await page.getByRole("button", { name: "Run it again" }).click();
   await image.nth(1).waitFor();
   await page.getByRole("button", { name: "Stop" }).click();
-  page.once("dialog", (dialog) => dialog.accept());
   await page.getByRole("button", { name: "Rewind" }).nth(1).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Rewind" }).click();
   await remove.waitFor();
   await expect.poll(() => image.count()).toBe(1);
 });
@@ -145,8 +145,8 @@ test("a turn that is rewound leaves the page, and its prompt can be changed", as
   await field.fill("second");
   await field.press("Enter");
   await buttons.nth(1).waitFor();
-  page.once("dialog", (dialog) => dialog.accept());
   await buttons.nth(1).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Rewind" }).click();
   await page.locator(".prompt", { hasText: "second" }).waitFor({ state: "detached" });
   await page.waitForFunction(() => document.querySelector("textarea")?.value === "second");
   expect(await page.locator(".prompt").count()).toBe(1);

@@ -1,12 +1,8 @@
-import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
 import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { openConsole } from "./console-page.ts";
-
-/** Answers the browser's next question for a confirmation. */
-const agree = (page: Page) => page.once("dialog", (dialog) => void dialog.accept());
 
 test("a reviewer quotes a line, restores a version, and rewinds the last turn", async () => {
   const { url } = await useGateway();
@@ -36,8 +32,8 @@ test("a reviewer quotes a line, restores a version, and rewinds the last turn", 
 
   await page.getByRole("link", { name: /^Changes/ }).click();
   await page.getByRole("radio", { name: "Last turn" }).check();
-  agree(page);
   await page.getByRole("button", { name: "Rewind this turn" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Rewind" }).click();
   await page.waitForFunction(() => document.querySelector("textarea")?.value === "/hello Grace");
   const { messages } = await client.getHistory({ sessionId: session.id });
   expect(messages.filter(({ role }) => role === "user").map(({ text }) => text)).toEqual(["/hello Ada"]);

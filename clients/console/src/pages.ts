@@ -15,6 +15,7 @@ export * from "./jobs/pages.ts";
 export * from "./notifications/pages.ts";
 export * from "./operations/pages.ts";
 export * from "./projects/pages.ts";
+export * from "./repositories/pages.ts";
 export * from "./rooms/pages.ts";
 export * from "./search/pages.ts";
 export * from "./settings/pages.ts";

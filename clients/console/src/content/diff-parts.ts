@@ -4,7 +4,7 @@ import { compareLines } from "../../../shared/line-diff.ts";
 export interface NumberedLine {
   readonly kind: "same" | "removed" | "added";
   readonly text: string;
-  /** Number in the new text; null for a removed line. */
+  /** Number in the new text; null for a removed line and for a remark of git. */
   readonly number: number | null;
 }
 
@@ -33,6 +33,11 @@ export function diffOf(oldText: string | null, newText: string): Diff {
     text,
     number: kind === "removed" ? null : ++last,
   }));
+  return diffOfLines(lines);
+}
+
+/** Groups the lines of a diff, and hides those that are far from any change. */
+export function diffOfLines(lines: readonly NumberedLine[]): Diff {
   const near = new Set<number>();
   for (const [index, { kind }] of lines.entries()) {
     if (kind === "same") continue;

@@ -3,6 +3,7 @@ import { useMemo, useState } from "preact/hooks";
 import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
+import { Counts } from "./counts.tsx";
 import { type Diff, type DiffPart, diffOf } from "./diff-parts.ts";
 import { visibleText } from "./visible-text.tsx";
 
@@ -33,7 +34,7 @@ export const FileDiff = memo(({ path, oldText, newText, note, onQuote, actions }
         <Icon name="edit" />
         <h3 class="path">{visibleText(path)}</h3>
         {remark !== null && <span class="soft cut remark">{remark}</span>}
-        <Counts diff={diff} />
+        <Counts added={diff.added} removed={diff.removed} />
         <span class="push" />
         <Icon name="open" />
       </summary>
@@ -49,25 +50,6 @@ export const FileDiff = memo(({ path, oldText, newText, note, onQuote, actions }
     </div>
   );
 });
-
-function Counts({ diff: { added, removed } }: { diff: Diff }): JSX.Element {
-  return (
-    <span class="counts">
-      {added > 0 && (
-        <span class="added">
-          <span aria-hidden="true">+{added}</span>
-          <span class="unseen">{text.linesAdded(added)}</span>
-        </span>
-      )}
-      {removed > 0 && (
-        <span class="removed">
-          <span aria-hidden="true">−{removed}</span>
-          <span class="unseen">{text.linesRemoved(removed)}</span>
-        </span>
-      )}
-    </span>
-  );
-}
 
 export function Lines({ diff, onQuote }: { diff: Diff; onQuote?: FileDiffProps["onQuote"] | undefined }): JSX.Element {
   return (

@@ -1,5 +1,6 @@
 import bash from "highlight.js/lib/languages/bash";
 import css from "highlight.js/lib/languages/css";
+import diff from "highlight.js/lib/languages/diff";
 import go from "highlight.js/lib/languages/go";
 import json from "highlight.js/lib/languages/json";
 import python from "highlight.js/lib/languages/python";
@@ -15,7 +16,7 @@ export type CodeNode = string | { readonly className: string; readonly children:
 
 type TreeNode = ReturnType<typeof lowlight.highlight>["children"][number];
 
-const lowlight = createLowlight({ bash, css, go, json, python, rust, sql, typescript, xml, yaml });
+const lowlight = createLowlight({ bash, css, diff, go, json, python, rust, sql, typescript, xml, yaml });
 lowlight.registerAlias({ bash: ["console", "shell"], typescript: ["javascript", "js", "jsx", "mjs", "cjs"], json: ["jsonc", "json5"] });
 
 /** Returns code with classes for its colours; null for an unknown language. Pure. */

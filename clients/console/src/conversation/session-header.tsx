@@ -14,12 +14,11 @@ import { Later } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Menu } from "../ui/menu.tsx";
 import { saveExport } from "./export.ts";
-import { RepositoryLine } from "./repository-line.tsx";
+import { hasRepository, RepositoryLine } from "./repository-parts.ts";
 import { Elapsed } from "./turn.tsx";
 
 const loadSkills = async () => (await import("../skills/session-skills.tsx")).SessionSkills;
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
-const loadPullRequest = async () => (await import("../projects/pull-request-dialog.tsx")).PullRequestDialog;
 
 interface HeaderProps {
   readonly session: Session;
@@ -34,8 +33,7 @@ export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: 
   const [isRenaming, setRenaming] = useState(false);
   const [isShowingSkills, setShowingSkills] = useState(false);
   const [isShowingMcp, setShowingMcp] = useState(false);
-  const [isProposing, setProposing] = useState(false);
-  const { id: sessionId, name, agentType, archived, repository } = session;
+  const { id: sessionId, name, agentType, archived } = session;
   const { page } = route.value;
   return (
     <header class="page-header">
@@ -59,9 +57,7 @@ export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: 
         <p>
           <span class="soft cut">{agentTitle(agentType)}</span>{" "}
           {archived ? <span class="soft">{text.archived}</span> : <State view={view} />}
-          {repository !== undefined && (
-            <RepositoryLine sessionId={sessionId} repository={repository} isWorking={view?.activeTurn != null} />
-          )}
+          {hasRepository(session) && <RepositoryLine session={session} view={view} />}
         </p>
       </div>
       <nav class="tabs" aria-label={text.pagesOfSession}>
@@ -100,11 +96,6 @@ export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: 
             {text.mcpServers}
           </button>
         )}
-        {repository?.state === "ready" && !archived && may("session:write") && (
-          <button type="button" onClick={() => setProposing(true)}>
-            {text.createPullRequest}
-          </button>
-        )}
         <button type="button" onClick={() => attempt(saveExport(session))}>
           {text.saveAsFile}
         </button>
@@ -134,7 +125,6 @@ export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: 
       </button>
       {isShowingSkills && <Later load={loadSkills} properties={{ sessionId, onClose: () => setShowingSkills(false) }} />}
       {isShowingMcp && <Later load={loadMcp} properties={{ owner: { sessionId }, onClose: () => setShowingMcp(false) }} />}
-      {isProposing && <Later load={loadPullRequest} properties={{ session, onClose: () => setProposing(false) }} />}
     </header>
   );
 }

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useCallback, useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { GatewayError, type Session, type TurnStarted } from "#sdk";
 import type { SessionView, TurnView } from "#sdk/view";
 import { AgentControls } from "../composer/agent-controls.tsx";
@@ -9,7 +9,7 @@ import { changesOf } from "../files/changed-files.ts";
 import { client, identity, may } from "../gateway/client.ts";
 import { type OpenSession, openSession } from "../gateway/open-session.ts";
 import { connected } from "../gateway/patience.ts";
-import { rewindTurn } from "../gateway/rewind.ts";
+import { rewinding } from "../gateway/rewinding.ts";
 import { runAgain } from "../gateway/run-again.ts";
 import { sessions } from "../gateway/sessions.ts";
 import { announce } from "../page/announce.ts";
@@ -28,6 +28,7 @@ import { Skeleton } from "../ui/status.tsx";
 import { Panel } from "./panel.tsx";
 import { PlanStrip } from "./plan.tsx";
 import { QueueList } from "./queue-list.tsx";
+import { hasRepository, RepositoryNotes, WorkspaceLines } from "./repository-parts.ts";
 import { RequestDock } from "./request-dock.tsx";
 import { Scroller } from "./scroller.tsx";
 import { SessionHeader } from "./session-header.tsx";
@@ -35,6 +36,11 @@ import { Turn } from "./turn.tsx";
 import { useShownTurn } from "./use-shown-turn.ts";
 
 const PersonalNote = later(async () => (await import("../composer/personal-note.tsx")).PersonalNote);
+const RewindDialog = later(async () => (await import("../review/rewind-dialog.tsx")).RewindDialog, true);
+
+function rewind(turn: TurnView | null): void {
+  rewinding.value = turn;
+}
 
 type SessionRoute = Extract<Route, { sessionId: string }>;
 
@@ -50,7 +56,10 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
   // Below the width at which there is room for it, the panel opens over the page, and only when it is asked for.
   const [isOverlaid, setOverlaid] = useState(false);
   const changes = useMemo(() => (view === null ? 0 : changesOf(view, false).length), [view?.files]);
-  useEffect(() => setOverlaid(false), [route]);
+  useEffect(() => {
+    setOverlaid(false);
+    return () => rewind(null);
+  }, [route]);
   useTurnAnnouncements(view);
   if (opened.problem.value !== null) return <Missing error={opened.problem.value} />;
   const togglePanel = () => {
@@ -61,7 +70,13 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
   return (
     <div class={`session ${panel ? "with-panel" : ""} ${isOverlaid ? "with-overlay" : ""}`}>
       {session !== undefined && (
-        <SessionHeader session={session} view={view} changes={changes} onPanel={togglePanel} isPanelOpen={panel || isOverlaid} />
+        <SessionHeader
+          session={session}
+          view={view}
+          changes={session.changes?.files ?? changes}
+          onPanel={togglePanel}
+          isPanelOpen={panel || isOverlaid}
+        />
       )}
       <div class="session-main">
         {view === null ? (
@@ -78,6 +93,9 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
         {opened.wasReplaced.value && <Replaced opened={opened} />}
         <Dock opened={opened} view={view} isArchived={session?.archived ?? false} isForeign={isForeign(session)} onPlan={togglePanel} />
       </div>
+      {rewinding.value !== null && session !== undefined && view !== null && (
+        <RewindDialog session={session} view={view} turn={rewinding.value} onClose={() => rewind(null)} />
+      )}
       {isOverlaid && <button type="button" class="shade" aria-label={text.close} onClick={() => setOverlaid(false)} />}
       {view !== null && (
         <ErrorBoundary key={`panel ${sessionId}`} instead={<NotDrawn />}>
@@ -95,7 +113,6 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
   const repeat = isChangeable ? (start: TurnStarted) => void runAgain(opened, start) : undefined;
   const last = view.turns.at(-1);
   const isIdle = view.activeTurn === null && view.queue.length === 0;
-  const rewind = useCallback((turn: TurnView) => attempt(rewindTurn(opened, turn)), [opened]);
   useShortcuts({ "Alt ArrowUp": () => moveToTurn(-1), "Alt ArrowDown": () => moveToTurn(1) });
   const shown = useShownTurn(opened, view, "turnId" in route ? route.turnId : undefined);
   if (page === "changes") {
@@ -103,7 +120,11 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
       <div class="scroll-frame">
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
         <div class="scroller" tabIndex={0}>
-          <Later key="changes" load={async () => (await import("../files/changes.tsx")).Changes} properties={{ sessionId, view }} />
+          <Later
+            key="changes"
+            load={async () => (await import("../files/changes.tsx")).Changes}
+            properties={{ sessionId, session, view }}
+          />
         </div>
       </div>
     );
@@ -124,6 +145,11 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
     );
   }
   const earlierProblem = opened.earlierProblem.value;
+  const { turns, workspaceEvents } = view;
+  const linesBefore = (index: number) =>
+    workspaceEvents.length > 0 && (
+      <WorkspaceLines key={`before ${turns[index]?.id}`} events={workspaceEvents} previous={turns[index - 1]} next={turns[index]} />
+    );
   return (
     <Scroller
       key={sessionId}
@@ -143,14 +169,17 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
         <Failure message={text.earlierFailed(earlierProblem.message)} onRetry={() => void opened.loadEarlier()} />
       )}
       {view.turns.length === 0 && <p class="empty">{text.emptyConversation}</p>}
-      {view.turns.map((turn) => (
+      {turns.flatMap((turn, index) => [
+        linesBefore(index),
         <Turn
           key={turn.id}
           turn={turn}
           onRepeat={turn === last ? repeat : undefined}
           onRewind={isIdle && isChangeable ? rewind : undefined}
-        />
-      ))}
+        />,
+      ])}
+      {linesBefore(turns.length)}
+      {session !== undefined && hasRepository(session) && <RepositoryNotes session={session} />}
     </Scroller>
   );
 }

@@ -1,14 +1,17 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { GatewayError } from "#sdk";
+import { GatewayError, type Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { FileDiff } from "../content/diff.tsx";
 import { MediaView } from "../content/media.tsx";
 import { may } from "../gateway/client.ts";
 import { type FileVersion, loadVersion } from "../gateway/file-versions.ts";
 import { openSession } from "../gateway/open-session.ts";
-import { rewindTurn } from "../gateway/rewind.ts";
+import { rewinding } from "../gateway/rewinding.ts";
 import { quote } from "../page/drafts.ts";
+import { GitChanges } from "../review/git-changes.tsx";
+import { CloneNote } from "../review/repository-notes.tsx";
+import { originOf } from "../review/session-origin.ts";
 import { changesText as text } from "../texts/changes.ts";
 import { bytes } from "../texts/format.ts";
 import { Failure } from "../ui/failure.tsx";
@@ -23,8 +26,27 @@ import { changesOf, type FileChange, lastChanged } from "./changed-files.ts";
 /** Number of files whose changes are shown at once. */
 const SHOWN = 30;
 
+/** The changes of a session: from git if its workspace is a repository, and otherwise from the versions of its files. */
+export function Changes({ sessionId, session, view }: { sessionId: string; session: Session | undefined; view: SessionView }): JSX.Element {
+  const withoutGit = <VersionChanges sessionId={sessionId} view={view} />;
+  if (session === undefined) return withoutGit;
+  const origin = originOf(session);
+  if (origin !== undefined && origin.state !== "ready") {
+    return (
+      <div class="column">
+        <CloneNote session={session} />
+      </div>
+    );
+  }
+  return (origin ?? session.changes ?? view.checkpoint) === undefined ? (
+    withoutGit
+  ) : (
+    <GitChanges session={session} view={view} withoutGit={withoutGit} />
+  );
+}
+
 /** What a session made of its files, as diffs below each other. */
-export function Changes({ sessionId, view }: { sessionId: string; view: SessionView }): JSX.Element {
+function VersionChanges({ sessionId, view }: { sessionId: string; view: SessionView }): JSX.Element {
   const [scope, setScope] = useState<"session" | "turn">("session");
   const [limit, setLimit] = useState(SHOWN);
   const changes = changesOf(view, scope === "turn");
@@ -42,7 +64,7 @@ export function Changes({ sessionId, view }: { sessionId: string; view: SessionV
           onChange={setScope}
         />
       </header>
-      {scope === "turn" && may("session:write") && <LastTurn sessionId={sessionId} view={view} />}
+      {scope === "turn" && may("session:write") && <LastTurn view={view} />}
       {changes.length === 0 && <p class="empty">{text.noChanges}</p>}
       {changes.slice(0, limit).map(({ path, oldPath, from, to, size }) => (
         <Change key={`${path} ${from} ${to}`} sessionId={sessionId} path={path} oldPath={oldPath} from={from} to={to} size={size} />
@@ -58,8 +80,7 @@ export function Changes({ sessionId, view }: { sessionId: string; view: SessionV
 }
 
 /** The prompt of the last turn that changed files, and a button that rewinds it. */
-function LastTurn({ sessionId, view }: { sessionId: string; view: SessionView }): JSX.Element | null {
-  const [problem, setProblem] = useState<string | null>(null);
+function LastTurn({ view }: { view: SessionView }): JSX.Element | null {
   const turn = lastChanged(view.turns);
   if (turn === undefined) return null;
   return (
@@ -70,17 +91,11 @@ function LastTurn({ sessionId, view }: { sessionId: string; view: SessionView })
         class="button"
         disabled={view.activeTurn !== null || view.queue.length > 0}
         onClick={() => {
-          setProblem(null);
-          rewindTurn(openSession(sessionId), turn).catch((error: Error) => setProblem(error.message));
+          rewinding.value = turn;
         }}
       >
         {text.rewindTurn}
       </button>
-      {problem !== null && (
-        <p class="bad" role="alert">
-          {problem}
-        </p>
-      )}
     </div>
   );
 }

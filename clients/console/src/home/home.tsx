@@ -7,7 +7,7 @@ import { identity, may } from "../gateway/client.ts";
 import { decisions } from "../gateway/inbox.ts";
 import { chosenMcpServers } from "../gateway/mcp-servers.ts";
 import { connected } from "../gateway/patience.ts";
-import { chosenProject, chosenRepository, hasGithub, repositoryName } from "../gateway/repositories.ts";
+import { chosenProject, chosenRepository } from "../gateway/repositories.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
 import { draftOf, focusComposer } from "../page/drafts.ts";
 import { prefer, preferences } from "../page/preferences.ts";
@@ -18,7 +18,7 @@ import { SessionList } from "../shell/session-list.tsx";
 import { Brand, ConnectionLine, SearchField } from "../shell/sidebar.tsx";
 import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
-import { Later } from "../ui/later.tsx";
+import { Later, later } from "../ui/later.tsx";
 import { McpChoice } from "./mcp-choice.tsx";
 import { SandboxNotice } from "./sandbox-notice.tsx";
 import { startTask } from "./start-task.ts";
@@ -28,7 +28,8 @@ import { TaskSettings, TaskSettingsButton, taskSettings } from "./task-settings.
 const DRAFT = "new";
 
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
-const loadRepositories = async () => (await import("../projects/repository-dialog.tsx")).RepositoryDialog;
+const loadSources = () => import("../repositories/source-bar.tsx");
+const SourceBar = later(async () => (await loadSources()).SourceBar, true);
 
 /** What needs the person, and the field for a new task. On a phone it is also the list of sessions. */
 export function Home(): JSX.Element {
@@ -79,13 +80,14 @@ function NewTask(): JSX.Element {
     const repository = chosenRepository.value;
     const project = chosenProject.value;
     if (agents.value === null) await connected().then(loadAgents);
+    const source = await (await loadSources()).sourceOfTask();
     const agent = chosenAgent();
     const settings = agent && taskSettings.value.get(agent.agentType)?.values;
     const taskOptions = {
       ...(agent === undefined ? {} : { agentType: agent.agentType }),
       ...(settings === undefined ? {} : { settings }),
       // A person who has removed the repository of the project wants none.
-      ...(repository === null && project === null ? {} : { repository }),
+      ...(source !== undefined ? { source } : repository === null && project === null ? {} : { repository }),
       ...(project === null ? {} : { projectId: project.id }),
       ...(Object.keys(chosenMcpServers.value).length === 0 ? {} : { mcpServers: chosenMcpServers.value }),
     };
@@ -99,14 +101,15 @@ function NewTask(): JSX.Element {
   const leaveProject = () => {
     chosenProject.value = null;
   };
-  const [isChoosing, setChoosing] = useState(false);
   const [isChoosingMcp, setChoosingMcp] = useState(false);
-  const repository = chosenRepository.value;
   const fill = (prompt: string) => {
     draftOf(DRAFT).value = prompt;
   };
   return (
     <>
+      <div class="source-bar">
+        <SourceBar onIssue={fill} />
+      </div>
       <Composer draft={DRAFT} placeholder={text.describeTask} onSend={start} autoFocus>
         {known.length > 0 && (
           <select
@@ -129,11 +132,6 @@ function NewTask(): JSX.Element {
             {project.name} <Icon name="close" size={12} />
           </button>
         )}
-        {hasGithub.value && (
-          <button type="button" class="agent-choice cut" title={text.repository} onClick={() => setChoosing(true)}>
-            {repository === null ? text.noRepository : repositoryName(repository)}
-          </button>
-        )}
         <McpChoice agent={chosen} onClick={() => setChoosingMcp(true)} />
       </Composer>
       {chosen !== undefined && <TaskSettings agent={chosen} />}
@@ -144,7 +142,6 @@ function NewTask(): JSX.Element {
           properties={{ owner: { agentType: chosen.agentType, isNewSession: true }, onClose: () => setChoosingMcp(false) }}
         />
       )}
-      {isChoosing && <Later load={loadRepositories} properties={{ onIssue: fill, onClose: () => setChoosing(false) }} />}
     </>
   );
 }

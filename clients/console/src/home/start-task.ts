@@ -8,13 +8,13 @@ import { put } from "../gateway/sessions.ts";
 let unused: Session | null = null;
 
 /** Agent, settings, MCP servers, repository and project of a new session. */
-export type TaskOptions = Pick<NewSession, "agentType" | "repository" | "projectId" | "settings" | "mcpServers">;
+export type TaskOptions = Pick<NewSession, "agentType" | "repository" | "source" | "projectId" | "settings" | "mcpServers">;
 
 /** Creates a session with its first prompt, and returns its ID. A prompt that is rejected leaves no session behind. @throws GatewayError */
 export async function startTask(taskOptions: TaskOptions, prompt: string, attachments: readonly Attachment[]): Promise<string> {
   await connected();
-  const { agentType, repository, projectId, settings, mcpServers } = taskOptions;
-  const isPlain = repository === undefined && projectId === undefined && settings === undefined && mcpServers === undefined;
+  const { agentType, ...options } = taskOptions;
+  const isPlain = Object.keys(options).length === 0;
   const session = isPlain && unused !== null && unused.agentType === agentType ? unused : (await client.createSession(taskOptions)).session;
   unused = null;
   const { id: sessionId } = session;

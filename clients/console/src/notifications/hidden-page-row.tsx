@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { canNotify } from "../gateway/notifications.ts";
 import { prefer, preferences } from "../page/preferences.ts";
 import { Row } from "../settings/row.tsx";
-import { text } from "../texts/en.ts";
+import { settingsText as text } from "../texts/settings.ts";
 import { Toggle } from "../ui/toggle.tsx";
 
 /** Notifications of the page itself, while it is open but hidden. The browser asks for its permission when the person switches them on. */

@@ -7,9 +7,11 @@ import { repositoryName } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { projectsText as text } from "../texts/projects.ts";
 import { Dialog } from "../ui/dialog.tsx";
+import { Choice } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { SelectField } from "../ui/select-field.tsx";
+import { useRepositories } from "../ui/use-lists.ts";
 
 interface ProjectDialogProps {
   /** The project to change; undefined to create one. */
@@ -21,20 +23,25 @@ interface ProjectDialogProps {
 /** Creates a project, or changes it with what its new sessions begin with. */
 export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProps): JSX.Element {
   const [agentType, setAgentType] = useState(project?.agentType ?? "");
+  const [repositoryId, setRepositoryId] = useState(project?.source?.repositoryId ?? "");
+  const registered = (useRepositories().value ?? []).map(({ id, name }) => [id, name] as const);
   // The settings of one agent do not fit another.
   const kept = agentType === (project?.agentType ?? "") ? project?.settings : undefined;
   const submit = async ({ name = "", description = "", agent = "", repository = "", ...fields }: Readonly<Record<string, string>>) => {
     const settings = agent === "" ? (kept ?? null) : settingsIn(fields);
     const reference = referenceIn(repository);
+    const source = repositoryId === "" ? null : repositoryId === project?.source?.repositoryId ? project.source : { repositoryId };
     const about = { name, description };
     await requested(async () => {
       if (project === undefined) {
         const defaults = { ...(agent === "" ? {} : { agentType: agent }), ...(reference === null ? {} : { repository: reference }) };
-        await rest.projects.create({ body: { ...about, ...defaults, ...(settings === null ? {} : { settings }) } });
+        await rest.projects.create({
+          body: { ...about, ...defaults, ...(source === null ? {} : { source }), ...(settings === null ? {} : { settings }) },
+        });
       } else {
         await rest.projects.update({
           projectId: project.id,
-          body: { ...about, agentType: agent || null, repository: reference, settings },
+          body: { ...about, agentType: agent || null, repository: reference, source, settings },
         });
       }
     });
@@ -61,16 +68,21 @@ export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProps):
           onChange={setAgentType}
         />
         {agentType !== "" && <SettingFields key={agentType} agentType={agentType} values={kept} />}
-        <Field
-          label={text.repository}
-          hint={text.repositoryHint}
-          name="repository"
-          pattern="[^\s\/]+\/[^\s\/@]+(@\S+)?"
-          required={false}
-          defaultValue={project?.repository === undefined ? "" : repositoryName(project.repository)}
-          autoComplete="off"
-          autoCapitalize="none"
-        />
+        {(registered.length > 0 || project?.source !== undefined) && (
+          <Choice label={text.registered} value={repositoryId} choices={[["", text.none], ...registered]} onChange={setRepositoryId} />
+        )}
+        {repositoryId === "" && (
+          <Field
+            label={text.repository}
+            hint={text.repositoryHint}
+            name="repository"
+            pattern="[^\s\/]+\/[^\s\/@]+(@\S+)?"
+            required={false}
+            defaultValue={project?.repository === undefined ? "" : repositoryName(project.repository)}
+            autoComplete="off"
+            autoCapitalize="none"
+          />
+        )}
       </Form>
     </Dialog>
   );

@@ -7,6 +7,7 @@ import { chosenProject, chosenRepository, repositoryName } from "../gateway/repo
 import { rest } from "../gateway/rest.ts";
 import { prefer } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
+import { choose, chooseRepository } from "../repositories/source-choice.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { text as general } from "../texts/en.ts";
 import { projectsText as text } from "../texts/projects.ts";
@@ -14,7 +15,7 @@ import { containsWords } from "../texts/search.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { requested } from "../ui/requested.ts";
-import { useProjects } from "../ui/use-lists.ts";
+import { useProjects, useRepositories } from "../ui/use-lists.ts";
 import { ProjectDialog } from "./project-dialog.tsx";
 
 type Task = { readonly name: "edit"; readonly project?: Project } | { readonly name: "delete"; readonly project: Project };
@@ -22,6 +23,7 @@ type Task = { readonly name: "edit"; readonly project?: Project } | { readonly n
 /** The projects of the tenant, and what their new sessions begin with. */
 export function ProjectsPage(): JSX.Element {
   const projects = useProjects();
+  const repositories = useRepositories().value;
   const [task, setTask] = useState<Task | null>(null);
   const close = () => setTask(null);
   const done = () => {
@@ -53,6 +55,7 @@ export function ProjectsPage(): JSX.Element {
           <ProjectRow
             key={project.id}
             project={project}
+            sourceName={repositories?.find(({ id }) => id === project.source?.repositoryId)?.name}
             onEdit={() => setTask({ name: "edit", project })}
             onDelete={() => setTask({ name: "delete", project })}
           />
@@ -77,18 +80,29 @@ export function ProjectsPage(): JSX.Element {
 
 /** Opens the field for a new task, with the defaults of a project. */
 function beginIn(project: Project): void {
-  const { agentType, repository } = project;
+  const { agentType, repository, source } = project;
   chosenProject.value = project;
+  chooseRepository(source?.repositoryId ?? null, source?.ref);
+  if (source !== undefined) choose({ includeUncommitted: source.includeUncommitted === true });
   chosenRepository.value = repository ?? null;
   if (agentType !== undefined) prefer({ agent: agentType });
   open({ page: "home" });
 }
 
-function ProjectRow({ project, onEdit, onDelete }: { project: Project; onEdit: () => void; onDelete: () => void }): JSX.Element {
+interface ProjectRowProps {
+  readonly project: Project;
+  /** Name of its registered repository. */
+  readonly sourceName: string | undefined;
+  readonly onEdit: () => void;
+  readonly onDelete: () => void;
+}
+
+function ProjectRow({ project, sourceName, onEdit, onDelete }: ProjectRowProps): JSX.Element {
   const { name, description, agentType, repository } = project;
   const defaults = [
     agentType === undefined ? [] : agentTitle(agentType),
     repository === undefined ? [] : repositoryName(repository),
+    sourceName ?? [],
   ].flat();
   return (
     <div class="setting">

@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { text } from "../texts/en.ts";
+import { settingsText as text } from "../texts/settings.ts";
 import { Icon } from "../ui/icon.tsx";
 import { reasonOf } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";

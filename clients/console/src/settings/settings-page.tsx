@@ -3,7 +3,7 @@ import { hasAccounts } from "../gateway/authorization.ts";
 import { may } from "../gateway/client.ts";
 import { type Preferences, prefer, preferences } from "../page/preferences.ts";
 import { ROOT } from "../page/root.ts";
-import { text } from "../texts/en.ts";
+import { settingsText as text } from "../texts/settings.ts";
 import { Switch } from "../ui/switch.tsx";
 import { Toggle } from "../ui/toggle.tsx";
 import { Configuration } from "./configuration.tsx";

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { SessionActivity } from "#sdk";
+import { Counts } from "../content/counts.tsx";
 import { agentTitle } from "../gateway/agents.ts";
 import type { SessionPages } from "../gateway/session-pages.ts";
 import { addSessions, archived, groups, isFull, older, sessions } from "../gateway/sessions.ts";
@@ -98,6 +99,7 @@ const Row = memo(({ entry, isCurrent }: { entry: SessionActivity; isCurrent: boo
         <span class="cut soft agent">
           {agentTitle(session.agentType)}
           {word !== "" && <span class={state === "failed" ? "bad" : session.archived ? "" : "unseen"}> · {word}</span>}
+          {session.changes !== undefined && <Counts added={session.changes.additions} removed={session.changes.deletions} />}
         </span>
       </Link>
     </li>

@@ -1,4 +1,4 @@
-/** Texts about projects, repositories and pull requests, which are loaded when they are needed. */
+/** Texts about projects and the repositories of the GitHub integration, which are loaded when they are needed. */
 export const projectsText = {
   cancel: "Cancel",
   save: "Save",
@@ -16,16 +16,6 @@ export const projectsText = {
   orIssue: "Or begin with an issue",
   issuePrompt: (title: string, body: string, url: string) => [title, body.trim(), url].filter((part) => part !== "").join("\n\n"),
 
-  // Pull requests
-  createPullRequest: "Create pull request",
-  pullRequestCreated: "The pull request is created",
-  onlyCommits: "It has the commits of the session. Ask the agent to commit what is missing.",
-  title: "Title",
-  description: "Description",
-  pullRequestBody: (link: string) => `Made in the session ${link}`,
-  into: "Into the branch",
-  asDraft: "Draft, not ready for review",
-
   // Projects
   projectsWhy: "Projects group sessions, and say what new ones begin with.",
   noProjects: "No projects yet.",
@@ -41,6 +31,8 @@ export const projectsText = {
   about: "Description (optional)",
   agent: "Agent of new sessions",
   anyAgent: "Any",
+  registered: "Registered repository",
+  none: "None",
   repository: "Repository of new sessions (optional)",
   repositoryHint: "At GitHub, like acme/website or acme/website@main.",
   noDefaults: "New sessions begin without a repository, with any agent.",

@@ -64,6 +64,11 @@ export type IconName = keyof typeof ICONS;
 
 /** An icon beside a text that says the same. Screen readers skip it. */
 export function Icon({ name, size = 16 }: { name: IconName; size?: number }): JSX.Element {
+  return <Drawing node={ICONS[name]} size={size} />;
+}
+
+/** Draws an icon of Lucide. */
+export function Drawing({ node, size }: { node: IconNode; size: number }): JSX.Element {
   return (
     <svg
       class="icon"
@@ -77,7 +82,7 @@ export function Icon({ name, size = 16 }: { name: IconName; size?: number }): JS
       stroke-linejoin="round"
       aria-hidden="true"
     >
-      {ICONS[name].map(([tag, attributes]) => h(tag, attributes))}
+      {node.map(([tag, attributes]) => h(tag, attributes))}
     </svg>
   );
 }

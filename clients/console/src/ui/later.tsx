@@ -7,14 +7,16 @@ import { useLoaded } from "./use-loaded.ts";
 interface LaterProps<Properties extends object> {
   readonly load: () => Promise<FunctionComponent<Properties>>;
   readonly properties: Properties;
+  /** Whether nothing is shown while it loads, as befits a dialog or a small part of a page. */
+  readonly isQuiet?: boolean;
 }
 
 /** A page that is loaded when it is first needed. */
-export function Later<Properties extends object>({ load, properties }: LaterProps<Properties>): JSX.Element {
+export function Later<Properties extends object>({ load, properties, isQuiet }: LaterProps<Properties>): JSX.Element | null {
   // A function would be called by the state that it is stored in.
   const { value, problem } = useLoaded(async () => ({ Page: await load() }), []);
   if (value !== null) return <value.Page {...properties} />;
-  if (problem === null) return <Skeleton lines={6} />;
+  if (problem === null) return isQuiet ? null : <Skeleton lines={6} />;
   return (
     <div class="missing">
       <h1>{text.newVersion}</h1>
@@ -26,7 +28,10 @@ export function Later<Properties extends object>({ load, properties }: LaterProp
 }
 
 /** Returns a component whose code is loaded when it is first shown. Only its first instances show a placeholder. */
-export function later<Properties extends object>(load: () => Promise<FunctionComponent<Properties>>): FunctionComponent<Properties> {
+export function later<Properties extends object>(
+  load: () => Promise<FunctionComponent<Properties>>,
+  isQuiet = false,
+): FunctionComponent<Properties> {
   let loaded: FunctionComponent<Properties> | undefined;
   const loadAndKeep = async () => {
     loaded = await load();
@@ -34,6 +39,6 @@ export function later<Properties extends object>(load: () => Promise<FunctionCom
   };
   return function Loaded(properties) {
     const [Component] = useState(() => loaded);
-    return Component === undefined ? <Later load={loadAndKeep} properties={properties} /> : <Component {...properties} />;
+    return Component === undefined ? <Later load={loadAndKeep} properties={properties} isQuiet={isQuiet} /> : <Component {...properties} />;
   };
 }

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Agent, ApiKey, Credential, Integration, Invitation, Member, Project, RoleDefinition } from "#sdk";
+import type { Agent, ApiKey, Credential, Integration, Invitation, Member, Project, Repository, RoleDefinition } from "#sdk";
 import { client, identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { type Loaded, useLoaded } from "../ui/use-loaded.ts";
@@ -20,6 +20,11 @@ export function useAgents(): Listed<Agent> {
 /** Returns the projects of the tenant. */
 export function useProjects(): Listed<Project> {
   return useListed(async () => (may("project:read") ? all(rest.projects.list({ limit: PAGE })) : []));
+}
+
+/** Returns the registered repositories of the tenant. */
+export function useRepositories(): Listed<Repository> {
+  return useListed(() => all(rest.repositories.list({ limit: PAGE })));
 }
 
 /** Returns the members of the tenant. */

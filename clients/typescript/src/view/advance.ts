@@ -50,5 +50,6 @@ export function prepend(view: SessionView, events: readonly DurableEvent[]): Ses
 export function keepLatest(view: SessionView, count: number): SessionView {
   const first = view.turns.findLastIndex(({ start }) => start !== undefined && view.lastSeq - start.seq >= count - 1);
   const firstSeq = view.turns[first]?.start?.seq;
-  return firstSeq === undefined || first === 0 ? view : { ...view, turns: view.turns.slice(first), firstSeq };
+  if (firstSeq === undefined || first === 0) return view;
+  return { ...view, turns: view.turns.slice(first), workspaceEvents: view.workspaceEvents.filter(({ seq }) => seq >= firstSeq), firstSeq };
 }

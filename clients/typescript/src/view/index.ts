@@ -3,5 +3,6 @@ export { advance, keepLatest, prepend } from "./advance.ts";
 export { distinctOptions } from "./distinct-options.ts";
 export { changesOf, describeEntry, type EntryText, type ValueChange } from "./entry-text.ts";
 export { isContinued } from "./merge-items.ts";
+export { type ProcessView, processOf } from "./process-view.ts";
 export * from "./session-view.ts";
 export { separatesText, textOf } from "./turn-text.ts";

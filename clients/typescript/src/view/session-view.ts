@@ -3,6 +3,10 @@ import type {
   AgentNotice,
   AgentStarting,
   ApprovalResolved,
+  CheckpointCreated,
+  CheckpointFailed,
+  CommitCreated,
+  CommitDelivered,
   ContextRestored,
   ContextSize,
   DurableEvent,
@@ -14,6 +18,10 @@ import type {
   ModelRetry,
   PendingRequest,
   PlanUpdated,
+  ProcessExited,
+  ProcessOutput,
+  ProcessStarted,
+  PullRequestUpdated,
   QuestionAnswered,
   QueuedTurn,
   SandboxInit,
@@ -78,6 +86,10 @@ export interface SessionView {
   readonly plan: PlanUpdated | null;
   /** Changed files, in the order of their first change. */
   readonly files: readonly ChangedFile[];
+  /** The latest checkpoint, which names HEAD and the branch. Absent if the view has none since turns were rewound, and without git. */
+  readonly checkpoint?: CheckpointCreated | undefined;
+  /** Events of the workspace that are no items of a turn, oldest first. `processOf` joins those of a process. */
+  readonly workspaceEvents: readonly WorkspaceEvent[];
   /** Modes and options of the agent; null if it has reported none. */
   readonly settings: AgentSettings | null;
   /** Commands that the agent understands; null if it has reported none. */
@@ -90,6 +102,16 @@ export interface SessionView {
   /** Turns that started after this event and before the view were rewound; null if there are none. `prepend` omits them. */
   readonly rewoundTo: number | null;
 }
+
+/** A commit, a delivery, a change of the pull request, a failed checkpoint, or an event of a command that the gateway runs. */
+export type WorkspaceEvent =
+  | CheckpointFailed
+  | CommitCreated
+  | CommitDelivered
+  | PullRequestUpdated
+  | ProcessStarted
+  | ProcessOutput
+  | ProcessExited;
 
 /** Modes and options of an agent, and the user who changed them last, if a user did. */
 export type AgentSettings = Pick<SettingsUpdated, "modes" | "options" | "account" | "userId">;
@@ -267,6 +289,7 @@ export const EMPTY_VIEW: SessionView = {
   queue: [],
   plan: null,
   files: [],
+  workspaceEvents: [],
   settings: null,
   commands: null,
   usage: { inputTokens: 0, outputTokens: 0, cost: null },

@@ -10,7 +10,7 @@ import type {
 import { itemsOf } from "./event-items.ts";
 import { FileList } from "./file-list.ts";
 import { omitUndefined } from "./omit-undefined.ts";
-import { type ChangedFile, EMPTY_VIEW, type SessionView, type TurnView } from "./session-view.ts";
+import { type ChangedFile, EMPTY_VIEW, type SessionView, type TurnView, type WorkspaceEvent } from "./session-view.ts";
 import { turnChangeOf } from "./turn-change.ts";
 import { TurnDraft } from "./turn-draft.ts";
 import { withChange, withoutTurn, withQueued } from "./turn-queue.ts";
@@ -24,6 +24,8 @@ export class ViewDraft {
   /** The turn being changed, and its position. */
   #draft: { readonly turn: TurnDraft; readonly id: string; readonly index: number } | null = null;
   #files: FileList | null = null;
+  /** A copy of the workspace's events; null while they are unchanged. */
+  #workspaceEvents: WorkspaceEvent[] | null = null;
   #hasNewRequests = false;
 
   constructor(view: SessionView) {
@@ -34,6 +36,7 @@ export class ViewDraft {
   finish(): SessionView {
     this.#closeTurn();
     if (this.#files !== null) this.#set({ files: this.#files.finish() });
+    if (this.#workspaceEvents !== null) this.#set({ workspaceEvents: this.#workspaceEvents });
     if (this.#turns === null) return this.#view;
     const last = this.#turns.at(-1);
     const activeTurn = last === undefined || last.end !== undefined ? null : last;
@@ -61,6 +64,7 @@ export class ViewDraft {
     const { epoch, replayFrom, lastSeq, session } = snapshot;
     this.#draft = null;
     this.#files = null;
+    this.#workspaceEvents = null;
     const { status, usage } = session;
     const position = { epoch, firstSeq: replayFrom, lastSeq: replayFrom - 1 };
     this.#view = { ...EMPTY_VIEW, ...position, status, usage, usageSeq: lastSeq, ...reportedBy(snapshot) };
@@ -100,6 +104,18 @@ export class ViewDraft {
       }
       case "plan.updated":
         this.#set({ plan: event });
+        return;
+      case "checkpoint.created":
+        this.#set({ checkpoint: event });
+        return;
+      case "checkpoint.failed":
+      case "commit.created":
+      case "commit.delivered":
+      case "pull_request.updated":
+      case "process.started":
+      case "process.output":
+      case "process.exited":
+        this.#allWorkspaceEvents.push(event);
         return;
       case "usage.updated":
         if (event.context !== undefined) this.#set({ context: event.context });
@@ -142,6 +158,7 @@ export class ViewDraft {
     if (rewoundTo !== null) this.#rewind({ afterSeq: rewoundTo });
     for (const turn of later.turns) this.#appendTurn(turn);
     for (const file of later.files) this.#addFile(file);
+    for (const event of later.workspaceEvents) if (event.seq >= later.firstSeq) this.#allWorkspaceEvents.push(event);
     this.#closeTurn();
     const { status, plan, settings, commands } = this.#view;
     const { epoch, lastSeq, usageSeq, queue } = later;
@@ -156,7 +173,7 @@ export class ViewDraft {
       plan: later.plan ?? plan,
       settings: later.settings ?? settings,
       commands: later.commands ?? commands,
-      ...(later.context === undefined ? {} : { context: later.context }),
+      ...omitUndefined({ context: later.context, checkpoint: later.checkpoint }),
     });
     this.#hasNewRequests = true;
   }
@@ -166,12 +183,14 @@ export class ViewDraft {
     return this.#view.rewoundTo === null ? usageOf(this.#allTurns) : addUsage(spent, later.usage);
   }
 
-  /** Removes the turns that started after an event. Their usage and their changes to files remain. */
+  /** Removes the turns that started after an event. Their usage, their changes to files and deliveries remain. */
   #rewind({ afterSeq }: Pick<SessionRewound, "afterSeq">): void {
     this.#closeTurn();
     const { firstSeq, rewoundTo } = this.#view;
     // A turn without its start began before the view.
     this.#turns = this.#allTurns.filter(({ start }) => (start?.seq ?? firstSeq) <= afterSeq);
+    this.#workspaceEvents = this.#allWorkspaceEvents.filter(({ type, seq }) => seq <= afterSeq || type !== "commit.created");
+    if (this.#view.checkpoint !== undefined) this.#set({ checkpoint: undefined });
     if (this.#view.context !== undefined) this.#set({ context: undefined });
     this.#set({ plan: null, rewoundTo: Math.min(afterSeq, rewoundTo ?? afterSeq) });
     this.#hasNewRequests = true;
@@ -200,6 +219,11 @@ export class ViewDraft {
   get #allTurns(): TurnView[] {
     this.#turns ??= [...this.#view.turns];
     return this.#turns;
+  }
+
+  get #allWorkspaceEvents(): WorkspaceEvent[] {
+    this.#workspaceEvents ??= [...this.#view.workspaceEvents];
+    return this.#workspaceEvents;
   }
 
   /** Returns a turn to change it. @param isNew whether only the last turn can be it */

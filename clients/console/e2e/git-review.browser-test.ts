@@ -1,0 +1,73 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { createRepository, git, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
+import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
+import { useBrowser } from "../../testing/browser.ts";
+import { findings, findingsInBothThemes } from "./accessibility.ts";
+import { DESK, expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
+
+const CART = "export function total(items) {\n  let sum = 0;\n  for (const { price } of items) sum += price;\n  return sum;\n}\n";
+
+test("a task on a folder with uncommitted work ends as a reviewed commit on a branch of that folder", async () => {
+  const folder = await createRepository({ "cart.js": CART, "deploy.sh": "echo deploy\n", "old name.md": "# Shop\n" });
+  await writeFile(join(folder, "notes.md"), "Quantities are ignored.\n");
+  const gateway = await startTestGateway({ catalogue: shellAgents() });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/repositories`);
+  const dialog = page.getByRole("dialog");
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  await button("Add a repository").click();
+  await dialog.getByLabel("Folder", { exact: true }).fill(folder);
+  await dialog.getByLabel("Set-up command").fill("echo installed 3 packages");
+  await dialog.locator(".choices button").first().click();
+  await button("Parent folder").waitFor();
+  expect(await findings(page)).toEqual([]);
+  await button("Add").click();
+  await page.getByText(`${folder} · main`).waitFor();
+
+  const { items } = (await (await gateway.request("GET", "/api/v1/repositories")).json()) as { items: { id: string }[] };
+  await page.goto(`${gateway.url}/?repository=${items[0]?.id}`);
+  expect(await page.getByLabel("Include my 1 uncommitted file").isChecked()).toBe(true);
+  await page.getByLabel("Agent", { exact: true }).selectOption("shell");
+  const task = "sed -i 's/+= price/+= price * 2/' cart.js; chmod +x deploy.sh; mv old*.md new.md; mkdir .husky; echo ls > .husky/pre-push";
+  await page.getByRole("textbox").fill(task);
+  await page.keyboard.press("Enter");
+  await button("Rewind").waitFor();
+  await page.locator(".process summary").click();
+  await page.locator(".process pre", { hasText: "installed 3 packages" }).waitFor();
+
+  await page.getByRole("link", { name: /^Changes/ }).click();
+  await page.locator(".line.added", { hasText: "price * 2" }).waitFor();
+  const review = await page.locator(".changes").innerText();
+  for (const fact of ["5 changed files", "notes.md", "file → executable", "renamed from old name.md", "git hook"])
+    expect(review).toContain(fact);
+  expect(await findingsInBothThemes(page)).toEqual([]);
+  await page.setViewportSize(PHONE);
+  await expectNoOverflow(page);
+  await page.setViewportSize(DESK);
+  await button("Commit").click();
+  await dialog.getByLabel("Message").fill("Count quantities");
+  await dialog.getByLabel(".husky/pre-push").uncheck();
+  await dialog.getByRole("button", { name: "Commit" }).click();
+  await page.getByRole("heading", { name: "1 commit" }).waitFor();
+
+  await button("More actions for these changes").click();
+  await button("Bring branch to my folder").click();
+  await dialog.getByText("Uncommitted changes are left out.").waitFor();
+  await dialog.getByRole("button", { name: "Bring branch to my folder" }).click();
+  const branch = (await dialog.getByText(/^git switch /).innerText()).replace("git switch ", "");
+  expect(await git(folder, "log", "--format=%s", branch)).toBe("Count quantities\nFirst commit");
+  expect(await git(folder, "ls-tree", "--name-only", branch)).toBe("cart.js\ndeploy.sh\nnew.md\nnotes.md");
+  expect(await git(folder, "status", "--short", "--branch")).toBe("## main\n?? notes.md");
+  expect(await readFile(join(folder, "cart.js"), "utf8")).toBe(CART);
+  await button("Done").click();
+
+  await page.getByRole("link", { name: "Conversation" }).click();
+  await page.getByText(`You brought the branch ${branch} to the folder`).waitFor();
+  await button("Rewind").click();
+  await dialog.getByText("Commits that were pushed or brought to your folder stay there.").waitFor();
+  await dialog.getByText(".husky/pre-push").waitFor();
+  await dialog.getByRole("button", { name: "Rewind" }).click();
+  await page.getByRole("link", { name: "Changes 1" }).waitFor();
+  expect(complaints).toEqual([]);
+});

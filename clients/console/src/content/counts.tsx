@@ -1,0 +1,22 @@
+import type { JSX } from "preact";
+import { text } from "../texts/en.ts";
+
+/** The numbers of added and removed lines. */
+export function Counts({ added, removed }: { added: number; removed: number }): JSX.Element {
+  return (
+    <span class="counts">
+      {added > 0 && (
+        <span class="added">
+          <span aria-hidden="true">+{added}</span>
+          <span class="unseen">{text.linesAdded(added)}</span>
+        </span>
+      )}
+      {removed > 0 && (
+        <span class="removed">
+          <span aria-hidden="true">−{removed}</span>
+          <span class="unseen">{text.linesRemoved(removed)}</span>
+        </span>
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,62 @@
+import type { JSX } from "preact";
+import { useRef, useState } from "preact/hooks";
+import type { Folder } from "#sdk";
+import { rest } from "../gateway/rest.ts";
+import { repositoriesText as text } from "../texts/repositories.ts";
+import { TextField } from "../ui/fields.tsx";
+import { Skeleton } from "../ui/status.tsx";
+import { all, PAGE } from "../ui/use-lists.ts";
+import { useLoaded } from "../ui/use-loaded.ts";
+
+/** A field for the path of a repository, with the folders of the gateway's machine to choose from. */
+export function FolderField({ name }: { name: string }): JSX.Element {
+  const [path, setPath] = useState("");
+  /** The folders that were opened, outermost first. */
+  const [trail, setTrail] = useState<readonly string[]>([]);
+  const frame = useRef<HTMLFieldSetElement>(null);
+  const opened = trail.at(-1);
+  const { value: folders, problem } = useLoaded(
+    () => all(rest.folders.list({ limit: PAGE, ...(opened === undefined ? {} : { path: opened }) })),
+    [opened],
+  );
+  const move = (next: readonly string[]) => {
+    setTrail(next);
+    // The focused button is about to disappear.
+    frame.current?.focus();
+  };
+  const choose = (folder: Folder) => (folder.isRepository ? setPath(folder.path) : move([...trail, folder.path]));
+  return (
+    <>
+      <TextField
+        label={text.folder}
+        hint={text.folderHint}
+        value={path}
+        onChange={setPath}
+        input={{ name, autoComplete: "off", autoCapitalize: "none", spellcheck: false }}
+      />
+      <fieldset ref={frame} class="card folders" tabIndex={-1} aria-label={opened ?? text.folders}>
+        {opened !== undefined && (
+          <header>
+            <span class="cut mono push">{opened}</span>
+            <button type="button" class="button small" onClick={() => move(trail.slice(0, -1))}>
+              {text.parentFolder}
+            </button>
+          </header>
+        )}
+        {problem !== null && <p class="bad padded">{problem.message}</p>}
+        {folders === null && problem === null && <Skeleton lines={2} />}
+        {folders?.length === 0 && <p class="soft padded">{opened === undefined ? text.noRoots : text.noFolders}</p>}
+        <ul class="choices">
+          {folders?.map((folder) => (
+            <li key={folder.path}>
+              <button type="button" aria-pressed={folder.isRepository ? folder.path === path : undefined} onClick={() => choose(folder)}>
+                <span class="cut">{opened === undefined ? folder.path : folder.path.split("/").at(-1)}</span>
+                {folder.isRepository && <span class="soft">{text.isRepository}</span>}
+              </button>
+            </li>
+          ))}
+        </ul>
+      </fieldset>
+    </>
+  );
+}

@@ -1,0 +1,92 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { NewRepository, Repository } from "#sdk";
+import { may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { repositoriesText as text } from "../texts/repositories.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Choice } from "../ui/fields.tsx";
+import { Field, Form } from "../ui/form.tsx";
+import { Link } from "../ui/link.tsx";
+import { requested } from "../ui/requested.ts";
+import { useCredentials } from "../ui/use-lists.ts";
+import { FolderField } from "./folder-field.tsx";
+
+interface RegistrationDialogProps {
+  /** The repository to change; undefined to register one. */
+  readonly repository?: Repository | undefined;
+  readonly onDone: (repository: Repository) => void;
+  readonly onClose: () => void;
+}
+
+const VERBATIM = { autoComplete: "off", autoCapitalize: "none", spellcheck: false } as const;
+
+/** Registers a folder or a URL as a repository, or changes what its new clones get. */
+export function RegistrationDialog({ repository, onDone, onClose }: RegistrationDialogProps): JSX.Element {
+  const [kind, setKind] = useState<string>(repository?.kind ?? "folder");
+  const [credential, setCredential] = useState(repository?.credential ?? "");
+  const isFolder = kind === "folder";
+  const submit = async ({ name = "", location = "", setup = "", patterns = "" }: Readonly<Record<string, string>>) => {
+    const setupCommand = setup.trim();
+    const copyFiles = patterns.split(/\r?\n/).filter((line) => line.trim() !== "");
+    const { body } = await requested(() => {
+      if (repository === undefined) {
+        const about = { ...(name === "" ? {} : { name }), ...(isFolder || credential === "" ? {} : { credential }) };
+        const provisions = { ...(setupCommand === "" ? {} : { setupCommand }), ...(copyFiles.length === 0 ? {} : { copyFiles }) };
+        return rest.repositories.create({
+          body: { kind: kind as NewRepository["kind"], location: location.trim(), ...about, ...provisions },
+        });
+      }
+      // Naming a credential takes a further permission, even if it is the same one.
+      const access = credential === (repository.credential ?? "") ? {} : { credential: credential || null };
+      const provisions = { setupCommand: setupCommand || null, copyFiles: copyFiles.length === 0 ? null : copyFiles };
+      return rest.repositories.update({ repositoryId: repository.id, body: { name, ...access, ...provisions } });
+    });
+    onDone(body);
+  };
+  return (
+    <Dialog title={repository?.name ?? text.addRepository} class="large" isForm onClose={onClose}>
+      <Form action={repository === undefined ? text.add : text.save} onSubmit={submit}>
+        {repository === undefined && (
+          <>
+            <Choice label={text.kind} value={kind} choices={Object.entries(text.kinds)} onChange={setKind} />
+            {isFolder ? <FolderField name="location" /> : <Field label={text.url} hint={text.urlHint} name="location" {...VERBATIM} />}
+          </>
+        )}
+        {!isFolder && may("credential:manage") && <CredentialField value={credential} onChange={setCredential} />}
+        <Field
+          label={repository === undefined ? text.optionalName : text.name}
+          name="name"
+          maxLength={200}
+          required={repository !== undefined}
+          defaultValue={repository?.name}
+          autoComplete="off"
+        />
+        <label class="field">
+          {text.setupCommand}
+          <textarea class="input mono" name="setup" rows={1} defaultValue={repository?.setupCommand} {...VERBATIM} />
+          <span class="soft">{text.setupHint}</span>
+        </label>
+        {isFolder && (
+          <label class="field">
+            {text.copyFiles}
+            <textarea class="input mono" name="patterns" rows={2} defaultValue={repository?.copyFiles?.join("\n")} {...VERBATIM} />
+            <span class="soft">{text.copyFilesHint}</span>
+          </label>
+        )}
+      </Form>
+    </Dialog>
+  );
+}
+
+function CredentialField({ value, onChange }: { value: string; onChange: (name: string) => void }): JSX.Element {
+  const choices = (useCredentials().value ?? []).map(({ name }) => [name, name] as const);
+  return (
+    <div class="field">
+      <Choice label={text.credential} value={value} choices={[["", text.noCredential], ...choices]} onChange={onChange} />
+      <span class="soft">
+        {text.credentialHint} <Link to={{ page: "credentials" }}>{text.manageCredentials}</Link>
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,108 @@
+import { computed, signal } from "@preact/signals";
+import type { Repository, SourceReference } from "#sdk";
+import { connected } from "../gateway/patience.ts";
+import { chosenRepository } from "../gateway/repositories.ts";
+import { rest } from "../gateway/rest.ts";
+import { repositoriesText as text } from "../texts/repositories.ts";
+import { all, PAGE } from "../ui/use-lists.ts";
+
+const KEY = "console.source";
+/** Parameter of the start page that names a repository. The command `diminuendo` opens such an address. */
+const PARAMETER = "repository";
+
+interface Choice {
+  /** Null for a task without a registered repository. */
+  readonly repositoryId: string | null;
+  /** Absent for the default branch. */
+  readonly ref?: string | undefined;
+  readonly includeUncommitted: boolean;
+}
+
+/** The choice for the next new task. Its repository and its checkbox are remembered in this browser. */
+export const choice = signal<Choice>(remembered());
+/** The registered repositories; null until they are loaded. The chosen one has `uncommittedFiles`. */
+export const offered = signal<readonly Repository[] | null>(null);
+/** Reason why the repositories are unknown, or why the one in the address is not chosen. */
+export const sourceProblem = signal<string | null>(null);
+
+/** The chosen repository. One of the GitHub integration takes precedence. */
+export const chosen = computed(() =>
+  chosenRepository.value === null ? offered.value?.find(({ id }) => id === choice.value.repositoryId) : undefined,
+);
+
+/** Number of uncommitted files that the task can include. They belong to the branch that is checked out. */
+export const uncommittedFiles = computed(() => (choice.value.ref === undefined ? (chosen.value?.uncommittedFiles ?? 0) : 0));
+
+let loading: Promise<void> | null = null;
+/** ID of the repository that the address has named, until the person makes a choice. */
+let named: string | null = null;
+
+/** Changes the choice for the next new task. */
+export function choose(changes: Partial<Choice>): void {
+  choice.value = { ...choice.value, ...changes };
+  try {
+    localStorage.setItem(KEY, JSON.stringify({ ...choice.value, ref: undefined }));
+  } catch {
+    // Without storage the choice lasts until the page is closed.
+  }
+}
+
+/** Chooses a registered repository, or none, in place of one of the GitHub integration. */
+export function chooseRepository(repositoryId: string | null, ref?: string): void {
+  named = null;
+  chosenRepository.value = null;
+  choose({ repositoryId, ref });
+  void reloadOffered();
+}
+
+/** Loads the repositories again, after the requests that are under way. Never rejects. */
+export function reloadOffered(): Promise<void> {
+  takeFromAddress();
+  loading = (loading ?? Promise.resolve()).then(load).catch((error: Error) => {
+    sourceProblem.value = error.message;
+  });
+  return loading;
+}
+
+/** Returns the source of a new task; undefined if it has none. @throws Error rather than start without the chosen repository */
+export async function sourceOfTask(): Promise<SourceReference | undefined> {
+  takeFromAddress();
+  if (choice.value.repositoryId === null || chosenRepository.value !== null) return undefined;
+  await (offered.value === null ? reloadOffered() : loading);
+  if (chosen.value === undefined) {
+    if (sourceProblem.value === null) return undefined;
+    throw new Error(sourceProblem.value);
+  }
+  const { ref, includeUncommitted } = choice.value;
+  const start = ref === undefined ? {} : { ref };
+  return { repositoryId: chosen.value.id, ...start, includeUncommitted: includeUncommitted && uncommittedFiles.value > 0 };
+}
+
+async function load(): Promise<void> {
+  await connected();
+  const listed = await all(rest.repositories.list({ limit: PAGE }));
+  const folder = listed.find(({ id, kind }) => id === choice.value.repositoryId && kind === "folder");
+  const counted = folder && (await rest.repositories.read({ repositoryId: folder.id })).body;
+  offered.value = listed.map((repository) => (repository.id === counted?.id ? counted : repository));
+  sourceProblem.value = named !== null && !listed.some(({ id }) => id === named) ? text.notRegistered : null;
+}
+
+/** Chooses the repository that the address names, and removes it there, so that a reload keeps a later choice. */
+function takeFromAddress(): void {
+  const address = new URL(location.href);
+  const repositoryId = address.searchParams.get(PARAMETER);
+  if (repositoryId === null) return;
+  named = repositoryId;
+  choose({ repositoryId, ref: undefined });
+  address.searchParams.delete(PARAMETER);
+  history.replaceState(null, "", address);
+}
+
+function remembered(): Choice {
+  try {
+    const { repositoryId, includeUncommitted } = Object(JSON.parse(localStorage.getItem(KEY) ?? "{}")) as Partial<Choice>;
+    return { repositoryId: typeof repositoryId === "string" ? repositoryId : null, includeUncommitted: includeUncommitted !== false };
+  } catch {
+    return { repositoryId: null, includeUncommitted: true };
+  }
+}

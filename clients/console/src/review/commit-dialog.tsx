@@ -1,0 +1,107 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import { type CommitReceipt, GatewayError, type Session } from "#sdk";
+import { CodeBlock } from "../content/code-block.tsx";
+import { visibleText } from "../content/visible-text.tsx";
+import { rest } from "../gateway/rest.ts";
+import { draftOf } from "../page/drafts.ts";
+import { reviewText as text } from "../texts/review.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Form, Problem } from "../ui/form.tsx";
+import { Skeleton } from "../ui/status.tsx";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { remarksOn } from "./changed-file.tsx";
+import { readChanges } from "./use-changes.ts";
+import { withDetails } from "./with-details.ts";
+
+/** Maximum number of files that are listed. With more, all of them are committed. */
+const MAX_LISTED = 1000;
+
+interface CommitDialogProps {
+  readonly session: Session;
+  /** Tree of the working files that was reviewed. */
+  readonly tree: string;
+  readonly onDone: (receipt: CommitReceipt) => void;
+  /** Called if the files differ from `tree`. The message stays a draft. */
+  readonly onOutdated: () => void;
+  readonly onClose: () => void;
+}
+
+/** Commits the uncommitted files of a session, or some of them. */
+export function CommitDialog({ session: { id: sessionId, name }, tree, onDone, onOutdated, onClose }: CommitDialogProps): JSX.Element {
+  const draft = draftOf(`commit ${sessionId}`);
+  const { value: changes, problem } = useLoaded(() => readChanges(sessionId, "uncommitted", MAX_LISTED), []);
+  const [excluded, setExcluded] = useState<ReadonlySet<string>>(new Set());
+  const files = changes?.items ?? [];
+  const total = changes?.totals.files ?? 0;
+  const isComplete = files.length === total;
+  const toggle = (path: string) =>
+    setExcluded(new Set(excluded.has(path) ? [...excluded].filter((other) => other !== path) : [...excluded, path]));
+  const commit = async ({ message = "" }: Readonly<Record<string, string>>) => {
+    const paths = files
+      .filter(({ path }) => !excluded.has(path))
+      .flatMap(({ path, oldPath }) => (oldPath === undefined ? [path] : [oldPath, path]));
+    if (excluded.size > 0 && paths.length === 0) throw new Error(text.chooseFiles);
+    try {
+      const { body } = await rest.sessionCommits.create({ sessionId, body: { message, tree, ...(excluded.size === 0 ? {} : { paths }) } });
+      draft.value = "";
+      onDone(body);
+    } catch (error) {
+      if (!(error instanceof GatewayError && error.code === "CONFLICT")) throw withDetails(error);
+      onOutdated();
+    }
+  };
+  const submitByKey = (event: KeyboardEvent & { currentTarget: HTMLTextAreaElement }) => {
+    if (event.key === "Enter" && (event.ctrlKey || event.metaKey))
+      event.currentTarget.form?.querySelector<HTMLElement>("[type=submit]")?.click();
+  };
+  return (
+    <Dialog title={text.ways.commit} class="large review-dialog" isForm onClose={onClose}>
+      <Form action={text.ways.commit} onSubmit={commit}>
+        <label class="field">
+          {text.commitMessage}
+          <textarea
+            class="input"
+            name="message"
+            rows={3}
+            required
+            defaultValue={draft.peek() || name}
+            onKeyDown={submitByKey}
+            onInput={({ currentTarget }) => {
+              draft.value = currentTarget.value;
+            }}
+          />
+        </label>
+        <Problem message={problem?.message ?? null} />
+        {changes === null && problem === null && <Skeleton lines={2} />}
+        {changes !== null && (
+          <fieldset class="field" disabled={!isComplete}>
+            <legend>{text.filesToCommit(total - excluded.size, total)}</legend>
+            <div class="paths">
+              {files.map(({ uncommitted: _, ...file }) => (
+                <label key={file.path} class="check">
+                  <input type="checkbox" checked={!excluded.has(file.path)} onChange={() => toggle(file.path)} />
+                  <code>{visibleText(file.path)}</code>
+                  <span class="soft">{visibleText(remarksOn(file).join(" · "))}</span>
+                </label>
+              ))}
+              {!isComplete && <p class="soft">{text.andMore(total - files.length)}</p>}
+            </div>
+          </fieldset>
+        )}
+      </Form>
+    </Dialog>
+  );
+}
+
+/** Shows how a hook has changed a commit. @param from tree that was reviewed @param to tree of the commit */
+export function HookDialog({ onClose, ...range }: { sessionId: string; from: string; to: string; onClose: () => void }): JSX.Element {
+  const { value: patch, problem } = useLoaded(async () => (await rest.sessionChanges.patch(range)).body.text(), []);
+  return (
+    <Dialog title={text.hookChangedCommit} class="large review-dialog" onClose={onClose}>
+      <p>{text.hookChangedWhy}</p>
+      <Problem message={problem?.message ?? null} />
+      {patch !== null && <CodeBlock code={patch} language="diff" isComplete />}
+    </Dialog>
+  );
+}

@@ -1,0 +1,127 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import { type Changes, type CommitDelivered, GatewayError, type Session } from "#sdk";
+import { CopyButton } from "../content/code-block.tsx";
+import { visibleText } from "../content/visible-text.tsx";
+import { rest } from "../gateway/rest.ts";
+import { reviewText as text } from "../texts/review.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Problem, useAction } from "../ui/form.tsx";
+import { switchCommand } from "./offered-ways.ts";
+import { useReplacement } from "./replacement.ts";
+import { askAgent } from "./session-access.ts";
+import { originOf } from "./session-origin.ts";
+import { withDetails } from "./with-details.ts";
+
+type How = CommitDelivered["how"];
+
+interface DeliveryDialogProps {
+  readonly session: Session;
+  readonly how: How;
+  readonly reviewed: Changes;
+  /** Opens the dialog for a commit. */
+  readonly onCommit: () => void;
+  readonly onClose: () => void;
+}
+
+/** Pushes the work of a session, or brings it to the folder of its repository. */
+export function DeliveryDialog({ session, how, reviewed, onCommit, onClose }: DeliveryDialogProps): JSX.Element {
+  const { run, isBusy, problem } = useAction();
+  const replacement = useReplacement();
+  const [outcome, setOutcome] = useState<{ readonly branch?: string } | null>(null);
+  const [hasConflicts, setHasConflicts] = useState(false);
+  const { id: sessionId } = session;
+  const origin = originOf(session);
+  const commit = how === "apply" ? reviewed.checkpoint : (reviewed.head ?? "");
+  const request = async (fields: { replaces?: string }) => {
+    const body = { commit, ...fields };
+    return (
+      await (how === "push"
+        ? rest.sessionPullRequests.push({ sessionId, body })
+        : rest.sessionCommits.deliver({ sessionId, body: { ...body, how } }))
+    ).body;
+  };
+  const deliver = async () => {
+    setHasConflicts(false);
+    try {
+      setOutcome(await replacement.send(request));
+    } catch (error) {
+      // Other conflicts are with uncommitted files of the folder, which the agent cannot resolve.
+      setHasConflicts(error instanceof GatewayError && error.code === "CONFLICT" && error.details.some(({ path }) => path === "/commit"));
+      throw withDetails(error);
+    }
+  };
+  const askToMerge = () => {
+    onClose();
+    askAgent(sessionId, text.mergePrompt(origin?.ref ?? "HEAD"));
+  };
+  return (
+    <Dialog title={text.ways[how]} class="review-dialog" onClose={onClose}>
+      <div role="status">
+        {outcome === null ? (
+          visibleText(text.effects[how](origin?.branch ?? reviewed.branch ?? ""))
+        ) : (
+          <DeliveryOutcome how={how} branch={outcome.branch} />
+        )}
+      </div>
+      {outcome === null && how !== "apply" && reviewed.hasUncommitted && <LeftOut onCommit={onCommit} />}
+      {outcome === null && replacement.isNeeded && <ReplaceWarning />}
+      <Problem message={problem} />
+      <div class="dialog-actions">
+        <button type="button" class="button" onClick={onClose}>
+          {outcome === null ? text.cancel : text.done}
+        </button>
+        {hasConflicts && how === "merge" && (
+          <button type="button" class="button" onClick={askToMerge}>
+            {text.askToMerge}
+          </button>
+        )}
+        {outcome === null && (
+          <button
+            type="button"
+            class={`button ${replacement.isNeeded ? "danger" : "primary"}`}
+            disabled={isBusy}
+            onClick={() => run(deliver)}
+          >
+            {replacement.isNeeded ? text.replace : text.ways[how]}
+          </button>
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+/** The place that has the work now. For a branch in the folder, also the command that checks it out. */
+export function DeliveryOutcome({ how, branch = "" }: { how: How; branch: string | undefined }): JSX.Element {
+  return (
+    <div class="delivery-outcome">
+      <p>{visibleText(text.outcomes[how](branch))}</p>
+      {how === "branch" && (
+        <p class="shell-command">
+          <code>{switchCommand(branch)}</code>
+          <CopyButton content={switchCommand(branch)} />
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Warns that only commits are delivered. */
+export function LeftOut({ onCommit }: { onCommit: () => void }): JSX.Element {
+  return (
+    <p class="warning">
+      {text.leftOut}{" "}
+      <button type="button" class="button small" onClick={onCommit}>
+        {text.commitFirst}
+      </button>
+    </p>
+  );
+}
+
+export function ReplaceWarning(): JSX.Element {
+  return (
+    <p class="warning" role="alert">
+      {text.replaceWarning}
+    </p>
+  );
+}

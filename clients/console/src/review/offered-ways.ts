@@ -1,0 +1,47 @@
+import type { Changes, SessionPullRequest } from "#sdk";
+
+/** An action on the changes of a session. */
+export type Way = "commit" | "branch" | "merge" | "apply" | "push" | "pullRequest" | "patch";
+
+interface Situation {
+  /** Kind of the session's repository; undefined if it has none. */
+  readonly kind: string | undefined;
+  readonly mayChange: boolean;
+  /** Only in development mode does the gateway push to the remote of a folder. */
+  readonly isDevMode: boolean;
+  /** The changes of the whole branch. */
+  readonly changes: Pick<Changes, "head" | "hasUncommitted" | "commits" | "totals">;
+  readonly pullRequest: Pick<SessionPullRequest, "state" | "commit"> | undefined;
+  /** Whether HEAD was pushed, or brought to the folder. */
+  readonly isDelivered: boolean;
+}
+
+const WAYS_OF_COMMITS: Readonly<Record<string, readonly Way[]>> = {
+  folder: ["branch", "merge"],
+  git: ["push"],
+  github: ["pullRequest", "push"],
+  gitlab: ["pullRequest", "push"],
+  gitea: ["pullRequest", "push"],
+};
+
+/** Returns the next step for the changes, undefined if none is left, and the other possible actions. Pure. */
+export function offeredWays({ kind, mayChange, isDevMode, changes, pullRequest, isDelivered }: Situation): {
+  next: Way | undefined;
+  others: Way[];
+} {
+  const { head, hasUncommitted, commits, totals } = changes;
+  const patch: Way[] = totals.files > 0 || hasUncommitted ? ["patch"] : [];
+  if (!mayChange) return { next: undefined, others: patch };
+  const ofCommits = commits.length > 0 ? (WAYS_OF_COMMITS[kind ?? ""] ?? []) : [];
+  const byRemote: Way[] = commits.length > 0 && kind === "folder" && isDevMode ? ["push", "pullRequest"] : [];
+  const first = pullRequest?.state === "open" && byRemote.length > 0 ? "pullRequest" : ofCommits[0];
+  const isDone = first === "pullRequest" ? pullRequest?.commit === head && pullRequest.state !== "closed" : isDelivered;
+  const next = hasUncommitted ? "commit" : isDone ? undefined : first;
+  const apply: Way[] = kind === "folder" && patch.length > 0 ? ["apply"] : [];
+  return { next, others: [...ofCommits, ...apply, ...byRemote, ...patch].filter((way) => way !== next) };
+}
+
+/** Returns the command that checks out a branch, quoted for a POSIX shell. Pure. */
+export function switchCommand(branch: string): string {
+  return `git switch ${/^[\w./-]+$/.test(branch) ? branch : `'${branch.replaceAll("'", "'\\''")}'`}`;
+}

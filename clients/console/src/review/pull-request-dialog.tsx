@@ -1,0 +1,86 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Changes, Session, SessionPullRequest } from "#sdk";
+import { rest } from "../gateway/rest.ts";
+import { addressOf } from "../page/router.ts";
+import { reviewText as text } from "../texts/review.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Field, Form } from "../ui/form.tsx";
+import { LeftOut, ReplaceWarning } from "./delivery-dialog.tsx";
+import { HostLink } from "./pull-request.tsx";
+import { useReplacement } from "./replacement.ts";
+import { originOf } from "./session-origin.ts";
+import { withDetails } from "./with-details.ts";
+
+interface PullRequestDialogProps {
+  readonly session: Session;
+  readonly reviewed: Changes;
+  /** Opens the dialog for a commit. */
+  readonly onCommit: () => void;
+  readonly onClose: () => void;
+}
+
+/** Pushes the reviewed commit of a session, and creates or updates its pull request. */
+export function PullRequestDialog({ session, reviewed, onCommit, onClose }: PullRequestDialogProps): JSX.Element {
+  const { id: sessionId, name, pullRequest } = session;
+  const [existing] = useState(pullRequest?.state === "open" ? pullRequest : undefined);
+  const [result, setResult] = useState<SessionPullRequest | null>(null);
+  const replacement = useReplacement();
+  const link = new URL(addressOf({ page: "conversation", sessionId }), location.href).href;
+  const propose = async ({ title = "", body = "", base = "", draft }: Readonly<Record<string, string>>) => {
+    const isDraft = draft === "on";
+    // Unchanged fields are omitted, as somebody may have edited them at the host.
+    const about = {
+      commit: reviewed.head ?? "",
+      title,
+      ...(body === "" ? {} : { body }),
+      ...(base === existing?.base ? {} : { base }),
+      ...(isDraft === existing?.draft ? {} : { draft: isDraft }),
+    };
+    const request = (fields: { replaces?: string }) => rest.sessionPullRequests.propose({ sessionId, body: { ...about, ...fields } });
+    const answer = await replacement.send(request).catch((error: unknown) => Promise.reject(withDetails(error)));
+    setResult(answer?.body ?? null);
+  };
+  if (result !== null) {
+    return (
+      <Dialog key="result" title={existing === undefined ? text.pullRequestCreated : text.pullRequestUpdated} onClose={onClose}>
+        <p>
+          <HostLink url={result.url}>
+            {result.title} #{result.number}
+          </HostLink>
+        </p>
+      </Dialog>
+    );
+  }
+  const action = existing === undefined ? text.ways.pullRequest : text.updatePullRequest;
+  return (
+    <Dialog title={action} class="large review-dialog" isForm onClose={onClose}>
+      {reviewed.hasUncommitted && <LeftOut onCommit={onCommit} />}
+      <Form action={replacement.isNeeded ? text.replace : action} onSubmit={propose}>
+        <Field label={text.title} name="title" maxLength={256} defaultValue={existing?.title ?? name} autoComplete="off" />
+        <label class="field">
+          {existing === undefined ? text.description : text.newDescription}
+          <textarea
+            class="input"
+            name="body"
+            rows={6}
+            maxLength={65_536}
+            defaultValue={existing === undefined ? text.pullRequestBody(link) : ""}
+          />
+        </label>
+        <Field
+          label={text.into}
+          name="base"
+          maxLength={250}
+          defaultValue={existing?.base ?? originOf(session)?.ref}
+          autoComplete="off"
+          autoCapitalize="none"
+        />
+        <label class="check">
+          <input type="checkbox" name="draft" defaultChecked={existing?.draft} /> {text.asDraft}
+        </label>
+        {replacement.isNeeded && <ReplaceWarning />}
+      </Form>
+    </Dialog>
+  );
+}

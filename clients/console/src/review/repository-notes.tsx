@@ -1,0 +1,42 @@
+import type { JSX } from "preact";
+import type { Session } from "#sdk";
+import { visibleText } from "../content/visible-text.tsx";
+import { reviewText as text } from "../texts/review.ts";
+import { Icon } from "../ui/icon.tsx";
+import { Dot } from "../ui/status.tsx";
+import { checksIn, PullRequestCard } from "./pull-request.tsx";
+import { originOf } from "./session-origin.ts";
+
+/** The progress of cloning, the reason why it has failed, or what the clone lacks. */
+export function CloneNote({ session }: { session: Session }): JSX.Element | null {
+  const origin = originOf(session);
+  if (origin === undefined) return null;
+  const { name, state, progress = 0, message } = origin;
+  if (state === "cloning") {
+    return (
+      <p class="note">
+        <Dot state="working" />
+        {text.cloning(name, progress)}
+      </p>
+    );
+  }
+  if (state === "ready" && message === undefined) return null;
+  return (
+    <p class={state === "failed" ? "note bad" : "note"}>
+      <Icon name="alert" />
+      <span>{visibleText(state === "failed" ? `${text.cloneFailed(name)} ${message ?? ""} ${text.nextTurnClones}` : (message ?? ""))}</span>
+    </p>
+  );
+}
+
+/** The notes at the end of a conversation: the state of the clone, and a pull request whose checks have failed. */
+export function RepositoryNotes({ session }: { session: Session }): JSX.Element {
+  const { pullRequest } = session;
+  const hasFailed = pullRequest?.state === "open" && checksIn(pullRequest, "failed").length > 0;
+  return (
+    <div class="workspace-lines">
+      <CloneNote session={session} />
+      {hasFailed && <PullRequestCard session={session} pullRequest={pullRequest} />}
+    </div>
+  );
+}

@@ -1,0 +1,96 @@
+import type { JSX } from "preact";
+import type { AffectedFiles, RewindPreview, Session } from "#sdk";
+import type { SessionView, TurnView } from "#sdk/view";
+import { visibleText } from "../content/visible-text.tsx";
+import { rest } from "../gateway/rest.ts";
+import { reviewText as text } from "../texts/review.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Problem, useAction } from "../ui/form.tsx";
+import { Skeleton } from "../ui/status.tsx";
+import { useLoaded } from "../ui/use-loaded.ts";
+import { rewindTurn } from "./rewind-turn.ts";
+import { shortHash } from "./session-origin.ts";
+
+interface RewindDialogProps {
+  readonly session: Session;
+  readonly view: SessionView;
+  /** First turn to rewind. */
+  readonly turn: TurnView;
+  readonly onClose: () => void;
+}
+
+/** Shows what a rewind would delete and restore, and then runs it. */
+export function RewindDialog({ session, view, turn, onClose }: RewindDialogProps): JSX.Element {
+  const { id: sessionId } = session;
+  const { value: preview, problem: unknown } = useLoaded(
+    async () => (await rest.sessionRewinds.preview({ sessionId, turnId: turn.id })).body,
+    [],
+  );
+  const { run, isBusy, problem } = useAction();
+  const later = view.turns.length - 1 - view.turns.findIndex(({ id }) => id === turn.id);
+  const changesFiles = preview !== null && preview.deleted.count + preview.restored.count + preview.commits.length > 0;
+  return (
+    <Dialog title={text.rewindTitle(later)} class="review-dialog" onClose={onClose}>
+      <p>{text.rewindEffect}</p>
+      {preview === null && unknown === null && <Skeleton lines={2} />}
+      {session.inPlace && changesFiles && <p class="warning">{text.rewindInPlace(session.cwd)}</p>}
+      {preview !== null && <Effects preview={preview} />}
+      <Problem message={problem ?? unknown?.message ?? null} />
+      <div class="dialog-actions">
+        <button type="button" class="button" onClick={onClose}>
+          {text.cancel}
+        </button>
+        <button
+          type="button"
+          class={`button ${changesFiles ? "danger" : "primary"}`}
+          disabled={isBusy || preview === null}
+          onClick={() => run(() => rewindTurn(sessionId, turn).then(onClose))}
+        >
+          {text.rewind}
+        </button>
+      </div>
+    </Dialog>
+  );
+}
+
+function Effects({ preview: { deleted, restored, left, commits, deliveredCommits, branch } }: { preview: RewindPreview }): JSX.Element {
+  return (
+    <>
+      <Files title={text.willDelete(deleted.count)} files={deleted} isOpen />
+      {commits.length > 0 && (
+        <details open>
+          <summary>{text.willDrop(commits.length)}</summary>
+          <ul class="paths">
+            {commits.map(({ commit, subject }) => (
+              <li key={commit}>
+                <code>{shortHash(commit)}</code> {visibleText(subject)}{" "}
+                {deliveredCommits.includes(commit) && <span class="soft">{text.wasDelivered}</span>}
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+      <Files title={text.willRestore(restored.count)} files={restored} isOpen={false} />
+      <Files title={text.willLeave(left.count)} files={left} isOpen={false} />
+      {branch !== undefined && <p>{visibleText(text.willSwitch(branch))}</p>}
+      {deliveredCommits.length > 0 && <p class="warning">{text.deliveredStay}</p>}
+    </>
+  );
+}
+
+function Files({ title, files: { count, paths }, isOpen }: { title: string; files: AffectedFiles; isOpen: boolean }): JSX.Element | null {
+  if (count === 0) return null;
+  return (
+    <details open={isOpen}>
+      <summary>{title}</summary>
+      <ul class="paths">
+        {paths.map((path) => (
+          <li key={path}>
+            <code>{visibleText(path)}</code>
+          </li>
+        ))}
+        {count > paths.length && <li class="soft">{text.andMore(count - paths.length)}</li>}
+      </ul>
+    </details>
+  );
+}

@@ -1,0 +1,5 @@
+/* The parts that the page of a session with a repository loads together. */
+
+export { RepositoryLine } from "./repository-line.tsx";
+export { RepositoryNotes } from "./repository-notes.tsx";
+export { WorkspaceLines } from "./workspace-lines.tsx";

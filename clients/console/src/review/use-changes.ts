@@ -1,0 +1,60 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { Changes } from "#sdk";
+import type { SessionView } from "#sdk/view";
+import { rest } from "../gateway/rest.ts";
+import { PAGE } from "../ui/use-lists.ts";
+import { type Loaded, useLoaded } from "../ui/use-loaded.ts";
+
+/** The files that are compared. A turn is named by `turn` and its ID. */
+export type Scope = "branch" | "uncommitted" | `turn ${string}`;
+
+interface Review {
+  readonly scope: Scope;
+  readonly shown: Changes;
+  /** The changes of the whole branch; null for the scope of a turn. */
+  readonly branch: Changes | null;
+}
+
+/** Reads the changes of a session with at least `count` files, if it has that many. @throws GatewayError */
+export async function readChanges(sessionId: string, scope: Scope, count: number): Promise<Changes> {
+  const compared =
+    scope === "branch" || scope === "uncommitted" ? { scope } : { scope: "turn" as const, turnId: scope.slice("turn ".length) };
+  const query = { sessionId, ...compared, limit: Math.min(count, PAGE) };
+  let { body: changes } = await rest.sessionChanges.list(query);
+  while (changes.nextCursor !== null && changes.items.length < count) {
+    const { items, nextCursor } = (await rest.sessionChanges.list({ ...query, cursor: changes.nextCursor })).body;
+    changes = { ...changes, items: [...changes.items, ...items], nextCursor };
+  }
+  return changes;
+}
+
+/**
+ * Loads the changes of a session, and again after each event that may have changed them. Reading takes a checkpoint, so checkpoints are
+ * not among these events: two pages would keep each other loading.
+ */
+export function useChanges(sessionId: string, view: SessionView, scope: Scope, count: number): Loaded<Review> & { reload: () => void } {
+  const [reloads, setReloads] = useState(0);
+  const reload = () => setReloads((earlier) => earlier + 1);
+  const latest = useRef<Promise<unknown>>(Promise.resolve());
+  const newest = useRef<object | null>(null);
+  const lastEvent = view.workspaceEvents.findLast(({ type }) => type !== "process.output" && type !== "checkpoint.failed");
+  useEffect(() => {
+    // The person may return from an editor that has changed the files.
+    addEventListener("focus", reload);
+    return () => removeEventListener("focus", reload);
+  }, []);
+  const loaded = useLoaded(() => {
+    const request = {};
+    newest.current = request;
+    // One request runs at a time. Those that were replaced while they waited are skipped.
+    const review = latest.current.then(() => (newest.current === request ? readReview(sessionId, scope, count) : null));
+    latest.current = review.catch(() => undefined);
+    return review;
+  }, [scope, count, reloads, view.files, view.turns.length, view.activeTurn === null, lastEvent]);
+  return { ...loaded, reload };
+}
+
+async function readReview(sessionId: string, scope: Scope, count: number): Promise<Review> {
+  const shown = await readChanges(sessionId, scope, count);
+  return { scope, shown, branch: scope === "branch" ? shown : scope === "uncommitted" ? await readChanges(sessionId, "branch", 1) : null };
+}

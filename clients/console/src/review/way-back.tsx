@@ -1,0 +1,108 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Changes, CommitReceipt, Session } from "#sdk";
+import type { SessionView } from "#sdk/view";
+import { rest } from "../gateway/rest.ts";
+import { announce } from "../page/announce.ts";
+import { attempt, showProblem } from "../page/problems.ts";
+import { SIGN_IN } from "../page/root.ts";
+import { saveFile } from "../page/save-file.ts";
+import { reviewText as text } from "../texts/review.ts";
+import { Menu } from "../ui/menu.tsx";
+import { CommitDialog, HookDialog } from "./commit-dialog.tsx";
+import { DeliveryDialog, DeliveryOutcome } from "./delivery-dialog.tsx";
+import { offeredWays, type Way } from "./offered-ways.ts";
+import { PullRequestDialog } from "./pull-request-dialog.tsx";
+import { mayChange } from "./session-access.ts";
+import { originOf, shortHash } from "./session-origin.ts";
+
+interface WayBackProps {
+  readonly session: Session;
+  readonly view: SessionView;
+  /** The changes that the person sees. */
+  readonly shown: Changes;
+  /** The changes of the whole branch. */
+  readonly branch: Changes;
+  /** Called when the changes have to be loaded again. */
+  readonly onChange: () => void;
+}
+
+/** An open dialog. It keeps the changes that were reviewed, even if the page loads newer ones behind it. */
+type Task =
+  | { readonly way: Exclude<Way, "patch">; readonly reviewed: Changes }
+  | { readonly way: "hook"; readonly from: string; readonly to: string };
+
+/** The next step for the changes of a session as a button, and the other ones in a menu. */
+export function WayBack({ session, view, shown, branch, onChange }: WayBackProps): JSX.Element {
+  const [task, setTask] = useState<Task | null>(null);
+  const { id: sessionId, pullRequest } = session;
+  const delivery = view.workspaceEvents
+    .filter((event) => event.type === "commit.delivered")
+    .findLast(({ commit }) => commit === branch.head);
+  const situation = {
+    kind: originOf(session)?.kind,
+    mayChange: mayChange(session),
+    isDevMode: SIGN_IN === null,
+    changes: branch,
+    pullRequest,
+  };
+  const { next, others } = offeredWays({ ...situation, isDelivered: delivery !== undefined });
+  const nameOf = (way: Way) => (way === "pullRequest" && pullRequest?.state === "open" ? text.updatePullRequest : text.ways[way]);
+  const begin = (way: Way) => (way === "patch" ? attempt(savePatch(session, shown)) : setTask({ way, reviewed: shown }));
+  const close = () => setTask(null);
+  const committed = ({ commit, tree, expectedTree }: CommitReceipt) => {
+    announce(`${text.committed(text.you)} ${shortHash(commit)}`);
+    setTask(expectedTree === undefined ? null : { way: "hook", from: expectedTree, to: tree });
+    onChange();
+  };
+  const outdated = () => {
+    showProblem(text.changedSinceReview);
+    close();
+    onChange();
+  };
+  const mustWait = next === "commit" && view.activeTurn !== null;
+  const common = { session, onClose: close, onCommit: () => begin("commit") };
+  return (
+    <>
+      <span class="ways">
+        {next !== undefined && (
+          <button
+            type="button"
+            class="button primary"
+            disabled={mustWait}
+            title={mustWait ? text.commitAfterTurn : undefined}
+            onClick={() => begin(next)}
+          >
+            {nameOf(next)}
+          </button>
+        )}
+        {others.length > 0 && (
+          <Menu label={text.otherWays} icon="more">
+            {others.map((way) => (
+              <button key={way} type="button" onClick={() => begin(way)}>
+                {nameOf(way)}
+              </button>
+            ))}
+          </Menu>
+        )}
+      </span>
+      {delivery !== undefined && next === undefined && pullRequest === undefined && task === null && (
+        <DeliveryOutcome how={delivery.how} branch={delivery.branch} />
+      )}
+      {task === null ? null : task.way === "hook" ? (
+        <HookDialog sessionId={sessionId} from={task.from} to={task.to} onClose={close} />
+      ) : task.way === "commit" ? (
+        <CommitDialog session={session} tree={task.reviewed.to} onDone={committed} onOutdated={outdated} onClose={close} />
+      ) : task.way === "pullRequest" ? (
+        <PullRequestDialog {...common} reviewed={task.reviewed} />
+      ) : (
+        <DeliveryDialog {...common} how={task.way} reviewed={task.reviewed} />
+      )}
+    </>
+  );
+}
+
+async function savePatch({ id: sessionId, name }: Session, { from, to }: Changes): Promise<void> {
+  const { body } = await rest.sessionChanges.patch({ sessionId, from, to });
+  saveFile(await body.blob(), `${name}.patch`);
+}

@@ -1,0 +1,97 @@
+import type { JSX } from "preact";
+import { useMemo } from "preact/hooks";
+import type { ProcessStarted } from "#sdk";
+import { processOf, type TurnView, type WorkspaceEvent } from "#sdk/view";
+import { Terminal } from "../content/terminal.tsx";
+import { visibleText } from "../content/visible-text.tsx";
+import { nameOf } from "../gateway/client.ts";
+import { duration } from "../texts/format.ts";
+import { reviewText as text } from "../texts/review.ts";
+import { Icon } from "../ui/icon.tsx";
+import { memo } from "../ui/memo.ts";
+import { Dot } from "../ui/status.tsx";
+import { eventsBetween, type ShownEvent } from "./events-between.ts";
+import { GitIcon } from "./git-icons.tsx";
+import { HostLink } from "./pull-request.tsx";
+import { shortHash } from "./session-origin.ts";
+
+interface WorkspaceLinesProps {
+  readonly events: readonly WorkspaceEvent[];
+  readonly previous: TurnView | undefined;
+  readonly next: TurnView | undefined;
+}
+
+/** The set-up command, commits and deliveries between two turns. */
+export const WorkspaceLines = memo(({ events, previous, next }: WorkspaceLinesProps) => (
+  <div class="workspace-lines">
+    {eventsBetween(events, previous, next).map((event) =>
+      event.type === "process.started" ? <Process key={event.seq} start={event} events={events} /> : <Line key={event.seq} event={event} />,
+    )}
+  </div>
+));
+
+function Line({ event }: { event: Exclude<ShownEvent, ProcessStarted> }): JSX.Element {
+  switch (event.type) {
+    case "checkpoint.failed":
+      return (
+        <p class="note">
+          <Icon name="alert" />
+          <span>{visibleText(text.checkpointFailed(event.message))}</span>
+        </p>
+      );
+    case "commit.created":
+      return (
+        <p class="note">
+          <GitIcon name="commit" />
+          <span>
+            {text.committed(nameOf(event.userId))} <code>{shortHash(event.commit)}</code> {visibleText(event.subject)}
+          </span>
+        </p>
+      );
+    case "commit.delivered":
+      return (
+        <p class="note">
+          <GitIcon name="branch" />
+          <span>{visibleText(text.delivered(nameOf(event.userId), event.how, event.branch))}</span>
+        </p>
+      );
+    case "pull_request.updated": {
+      const { url, number, state } = event.pullRequest;
+      return (
+        <p class="note">
+          <GitIcon name="pullRequest" />
+          <span>
+            <HostLink url={url}>
+              {text.pullRequest} #{number}
+            </HostLink>{" "}
+            {text.pullRequestNews[state]}
+          </span>
+        </p>
+      );
+    }
+  }
+}
+
+/** A command of the gateway. Its output is open while it runs, and if it has failed. */
+function Process({ start, events }: { start: ProcessStarted; events: readonly WorkspaceEvent[] }): JSX.Element {
+  const { terminal, end } = useMemo(() => processOf(events, start), [events, start]);
+  const hasFailed = end !== undefined && end.exitCode !== 0;
+  return (
+    <details class="card process" open={end === undefined || hasFailed}>
+      <summary>
+        {end === undefined ? <Dot state="working" /> : <Icon name="tool" />}
+        <span>{start.purpose === "setup" ? text.setup : text.command}</span>
+        <code class="cut push" title={start.command}>
+          {visibleText(start.command)}
+        </code>
+        <span class={hasFailed ? "bad" : "soft"}>
+          {end === undefined ? text.running : hasFailed ? text.failed : duration(end.ts - start.ts)}
+        </span>
+        <Icon name="open" />
+      </summary>
+      <Terminal terminal={terminal} start={undefined} />
+      {terminal.text === "" && !hasFailed && <p class="soft padded">{text.noOutput}</p>}
+      {end?.message !== undefined && <p class="bad padded">{visibleText(end.message)}</p>}
+    </details>
+  );
+}

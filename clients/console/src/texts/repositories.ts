@@ -1,0 +1,62 @@
+import { count, text } from "./en.ts";
+
+const KINDS: Readonly<Record<string, string>> = {
+  folder: "Folder on the gateway's machine",
+  github: "GitHub",
+  gitlab: "GitLab",
+  gitea: "Gitea or Forgejo",
+  git: "Another git server",
+};
+
+/** General texts, and those of registered repositories. */
+export const repositoriesText = {
+  ...text,
+  cancel: "Cancel",
+  save: "Save",
+
+  // Settings
+  repositories: "Repositories",
+  repositoriesWhy: "Each session gets its own clone and branch. Nothing that an agent does changes your folder.",
+  noRepositories: "No repositories yet.",
+  findRepository: "Find a repository",
+  addRepository: "Add a repository",
+  newTaskIn: (name: string) => `New task in ${name}`,
+  editRepository: (name: string) => `Edit ${name}`,
+  removeRepository: (name: string) => `Remove ${name}`,
+  removeTitle: (name: string) => `Remove ${name}?`,
+  removeEffects: "Its folder or server is not changed. Its sessions keep their files, but can no longer fetch, push or deliver.",
+  mirroring: (percent: number) => `Reading its history: ${percent} %`,
+  mirrorFailed: (reason = "") => `It could not be read. ${reason}`,
+  setup: "Set-up",
+
+  // Dialog
+  kind: "Location",
+  kinds: KINDS,
+  folder: "Folder",
+  folderHint: "The absolute path of a git repository.",
+  folders: "Folders",
+  parentFolder: "Parent folder",
+  isRepository: "git repository",
+  noFolders: "It has no folders.",
+  noRoots: "The operator permits no folders. REPOSITORY_ROOTS lists those that can be added.",
+  url: "URL",
+  urlHint: "The HTTPS address for cloning, without a user name and password.",
+  credential: "Credential",
+  noCredential: "None",
+  credentialHint: "A private repository needs a credential with a token, or with USER:PASSWORD.",
+  manageCredentials: "Manage credentials",
+  optionalName: "Name (optional)",
+  setupCommand: "Set-up command (optional)",
+  setupHint: "Runs in each new clone before its first turn, for example npm ci.",
+  copyFiles: "Ignored files to copy (optional)",
+  copyFilesHint: "One pattern per line, as in .gitignore, for example .env. Agents can read these files.",
+
+  // New task
+  repository: "Repository",
+  noRepository: "No repository",
+  fromGithub: "Browse GitHub",
+  branch: "Branch",
+  defaultBranch: "Default branch",
+  includeUncommitted: (files: number) => `Include my ${count(files, "uncommitted file", "uncommitted files")}`,
+  notRegistered: "This repository is not registered. Choose another one.",
+} as const;

@@ -1,0 +1,124 @@
+import type { PullRequestCheck, SessionPullRequest } from "#sdk";
+import { changesText } from "./changes.ts";
+import { count } from "./en.ts";
+
+const files = (number: number) => count(number, "file", "files");
+const commits = (number: number) => count(number, "commit", "commits");
+const checks = (number: number) => count(number, "check", "checks");
+const sentence = (words: string) => words.replace(/^you /, "You ");
+
+/** Texts of a session's repository: its state, its changes, their way back, and rewinding. */
+export const reviewText = {
+  ...changesText,
+  cancel: "Cancel",
+  done: "Done",
+
+  // Session
+  cloning: (place: string, percent: number) => `Cloning ${place} ${percent} %`,
+  cloneFailed: (place: string) => `${place} could not be cloned.`,
+  nextTurnClones: "The next turn tries again.",
+  inPlace: (folder = "") => `Works directly in ${folder}`,
+  setup: "Set-up",
+  noOutput: "No output.",
+  checkpointFailed: (reason: string) => `No checkpoint was stored, so a rewind to here does not restore commits. ${reason}`,
+  committed: (name: string) => sentence(`${name} committed`),
+  delivered: (name: string, how: "branch" | "merge" | "apply" | "push", branch = "") =>
+    sentence(
+      {
+        branch: `${name} brought the branch ${branch} to the folder`,
+        merge: `${name} merged the work into ${branch}`,
+        apply: `${name} applied the changes to the folder`,
+        push: `${name} pushed ${branch}`,
+      }[how],
+    ),
+  pullRequest: "Pull request",
+  pullRequestStates: { open: "Open", draft: "Draft", closed: "Closed", merged: "Merged" },
+  pullRequestNews: { open: "was opened", closed: "was closed", merged: "was merged" },
+  checksFailed: (number: number) => `${checks(number)} failed`,
+  checksPending: (number: number) => `${checks(number)} running`,
+  checksPassed: (number: number) => `${checks(number)} passed`,
+  checkStates: { pending: "Running", passed: "Passed", failed: "Failed", skipped: "Skipped" },
+  askToFix: "Ask the agent to fix it",
+  fixPrompt: ({ number }: SessionPullRequest, failed: readonly PullRequestCheck[]) =>
+    [
+      `These checks of pull request #${number} failed. Find the cause and fix it.`,
+      ...failed.map(({ name, url }) => `- ${name}${url === undefined ? "" : `: ${url}`}`),
+    ].join("\n"),
+
+  // Changes
+  scopeBranch: (base: string | undefined) => (base === undefined ? "All changes" : `All changes against ${base}`),
+  scopeUncommitted: "Uncommitted changes",
+  turns: "Turns",
+  refresh: "Refresh",
+  commitCount: commits,
+  uncommitted: "uncommitted",
+  nothingUncommitted: "Everything is committed.",
+  modes: { file: "file", executable: "executable", link: "link", submodule: "submodule" },
+  hookWarning: "This file is a git hook or configures hooks. It can run on the machine of whoever checks it out.",
+  isBinary: "This file is not text.",
+  isTooLarge: "This file is too large to be shown.",
+  sameContent: "Its content is unchanged.",
+  skipped: "These paths are not part of the changes:",
+  skipReasons: { size: "too large", repository: "a repository of its own" },
+
+  // The way back
+  ways: {
+    commit: "Commit",
+    branch: "Bring branch to my folder",
+    merge: "Merge into my folder",
+    apply: "Apply to my working files",
+    push: "Push",
+    pullRequest: "Create pull request",
+    patch: "Download patch",
+  },
+  updatePullRequest: "Update pull request",
+  otherWays: "More actions for these changes",
+  commitMessage: "Message",
+  filesToCommit: (chosen: number, all: number) => `${chosen} of ${files(all)}`,
+  chooseFiles: "Choose at least one file.",
+  changedSinceReview: "Nothing was committed, because the files have changed since your review. These are the current changes.",
+  commitAfterTurn: "You can commit when the turn has ended.",
+  hookChangedCommit: "A hook changed the commit",
+  hookChangedWhy: "The commit was created, but differs from what you reviewed:",
+  effects: {
+    branch: (branch: string) =>
+      `Your folder gets the branch ${branch}. Your files and the branch that you have checked out stay as they are.`,
+    merge: () => "The commits are merged into the branch that is checked out in your folder. If work there would be lost, nothing changes.",
+    apply: () =>
+      "Everything that changed since the session began is written to the files in your folder, without a commit. If work there would be lost, nothing changes.",
+    push: (branch: string) => `The commits are pushed to the branch ${branch}.`,
+  },
+  leftOut: "Uncommitted changes are left out.",
+  commitFirst: "Commit them first",
+  replaceWarning: "The branch has commits that this session does not contain. Replacing it removes them from the branch.",
+  replace: "Replace the branch",
+  askToMerge: "Ask the agent to merge",
+  mergePrompt: (base: string) => `Fetch origin, merge origin/${base} into this branch, resolve the conflicts, and commit the result.`,
+  outcomes: {
+    branch: (branch = "") => `Your folder has the branch ${branch}. To work on it there:`,
+    merge: (branch = "") => `The commits are merged into ${branch} in your folder.`,
+    apply: () => "The changes were applied to the files in your folder.",
+    push: (branch = "") => `The commits are pushed to ${branch}.`,
+  },
+  title: "Title",
+  description: "Description",
+  newDescription: "New description (optional)",
+  pullRequestBody: (link: string) => `Made in the session ${link}`,
+  into: "Into the branch",
+  asDraft: "Draft, not ready for review",
+  pullRequestCreated: "The pull request is created",
+  pullRequestUpdated: "The pull request is updated",
+
+  // Rewind
+  rewindTitle: (later: number) => `Rewind this turn${later === 0 ? "" : ` and ${count(later, "later one", "later ones")}`}?`,
+  rewindEffect: "The conversation and the files return to the time before it. The prompt returns to the text field.",
+  rewindInPlace: (folder = "") => `This changes the files in your own folder ${folder}, including your edits since then.`,
+  willDelete: (number: number) => `${files(number)} will be deleted`,
+  willRestore: (number: number) => `${files(number)} will be restored`,
+  willLeave: (number: number) => `${files(number)} cannot be restored`,
+  willDrop: (number: number) => `${commits(number)} will be dropped`,
+  willSwitch: (branch: string) => `The branch ${branch} will be checked out.`,
+  wasDelivered: "delivered",
+  deliveredStay: "Commits that were pushed or brought to your folder stay there.",
+  andMore: (number: number) => `and ${number} more`,
+} as const;

@@ -1,0 +1,2 @@
+// Generated from clients/console/index.html by `npm run generate`. Do not edit.
+import{M as e,l as t}from"./styles.js";import{u as n}from"./source-choice.js";function r({repository:{state:e,progress:r=0,message:i}}){return e===`ready`?null:e===`failed`?t(`p`,{class:`bad`,children:n.mirrorFailed(i)}):t(`p`,{class:`working`,children:n.mirroring(r)})}var i=1e3;function a(t,n){e(()=>{if(!t?.some(({state:e})=>e===`mirroring`))return;let e=setTimeout(n,i);return()=>clearTimeout(e)},[t])}export{r as n,a as t};
