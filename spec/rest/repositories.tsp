@@ -218,4 +218,7 @@ interface Folders {
 enum RepositoryRules {
   /** Registering a URL with a password, or one for SSH, fails with `INVALID_MESSAGE` and stores nothing. */
   `REST-REPOSITORY-1`,
+
+  /** Creating a session fails with `NOT_FOUND` if its `source` is not registered, and with `INVALID_MESSAGE` if it also has a `repository`. */
+  `REST-SOURCE-1`,
 }
