@@ -98,7 +98,7 @@ const OPERATIONS: Record<string, (workspace: string, base: string, round: number
     const read: string[] = [];
     visitWorkspace(
       workspace,
-      { skipped: new Set(), prefix: "", maxFileBytes: 100 },
+      { isSkipped: () => false, prefix: "", maxFileBytes: 100 },
       { file: (path, pieces) => read.push(path, [...pieces].join("")), link: () => undefined, leftOut: () => undefined },
     );
     return read;
