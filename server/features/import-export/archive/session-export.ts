@@ -157,5 +157,9 @@ function versionsOf(layout: Layout, sessionId: string): string[] {
 async function baselineOf(layout: Layout, sessionId: string): Promise<ArchivedBaselineFile[]> {
   if (!existsSync(layout.baseline(sessionId))) return [];
   const index = await new BaselinePack(layout, sessionId).readIndex();
-  return [...index].map(([path, { stamp: _, ...version }]) => ({ path, ...version }));
+  // The order of the fields is fixed, because it is part of the archive's hash.
+  return [...index].map(([path, { iteration, size, hash, mode, deleted, offset }]) => ({
+    ...{ path, iteration, size, hash, deleted, offset },
+    ...omitUndefined({ mode }),
+  }));
 }
