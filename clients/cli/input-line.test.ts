@@ -13,6 +13,7 @@ test.each([
   ["/steer  left, then  right ", { kind: "steer", content: "left, then  right" }],
   ["/steer", { kind: "wrong", problem: expect.stringContaining("/steer TEXT") }],
   ["/history", { kind: "history" }],
+  ["/rewind", { kind: "rewind" }],
   ["/files", { kind: "files", path: "" }],
   ["/files src/a folder", { kind: "files", path: "src/a folder" }],
   ["/read a.txt", { kind: "read", path: "a.txt" }],

@@ -54,7 +54,7 @@ const VALID: Readonly<Record<string, Message>> = {
   file_history: { sessionId: SESSION, path: "a" },
   file_at_iteration: { sessionId: SESSION, path: "a", iteration: 1 },
   restore_file: { sessionId: SESSION, path: "a", iteration: 1 },
-  rewind_session: { sessionId: SESSION, turnId: randomUUID() },
+  rewind_session: { sessionId: SESSION, turnId: randomUUID(), confirm: true },
   manage_members: { action: "list", userId: "bob", role: "viewer", customRole: "reviewer" },
   watch_sessions: { recent: 10 },
   unwatch_sessions: {},

@@ -86,6 +86,8 @@ function unlessMissing<Result>(call: () => Result): Result | null {
   try {
     return call();
   } catch (error) {
+    // A link was replaced by something else before it was read.
+    if ((error as NodeJS.ErrnoException).code === "EINVAL") return null;
     return nullIfMissing(error as NodeJS.ErrnoException);
   }
 }
