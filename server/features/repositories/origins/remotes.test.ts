@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { json, text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { createLogger } from "../../../core/observability/logger.ts";
@@ -93,6 +94,28 @@ test("a neighbour on the server is asked without the token, and transfers of LFS
   expect(batch).not.toContain(login);
   expect(await (await fetch(JSON.parse(batch).objects[0].actions.download.href)).text()).toBe("large file");
   expect(server.arrived.at(-1)).toEqual({ path: "/content", authorization: `Basic ${login}` });
+});
+
+test("Git LFS uploads and downloads through the proxy", async () => {
+  const server = await GitServer.start({ password: TOKEN });
+  const { origin, remotes, shell } = await prepared("gitlab", await server.add("acme/shop"));
+  let stored = "";
+  server.intercept = (request, response) => {
+    if (!request.url?.includes("/lfs/")) return false;
+    const answer = async () => {
+      if (request.method === "PUT") stored = await text(request);
+      if (request.method !== "POST") return stored;
+      const { operation, objects } = (await json(request)) as { operation: string; objects: object[] };
+      return JSON.stringify({ objects: objects.map((each) => ({ ...each, actions: { [operation]: { href: `${server.url}/lfs/1` } } })) });
+    };
+    void answer().then((body) => response.end(body));
+    return true;
+  };
+  const remote = await remotes.forSession(origin, "session", "own");
+  const script = `git lfs install; git clone -q ${remote.url} work; git -C work lfs track '*.bin'; echo large > work/a.bin; git -C work add .
+    git -C work commit -m Large; git -C work push origin HEAD:own; git clone -q -b own ${remote.url} other; cat other/a.bin`;
+  expect(await shell(remote, script)).toMatch(/\nlarge\n$/);
+  expect(stored).toBe("large\n");
 });
 
 test("the session of a folder fetches its new commits, and cannot push", async () => {
