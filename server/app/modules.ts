@@ -59,14 +59,12 @@ export async function createModules(core: Core, port: number, connections: () =>
   const sandboxPolicy = await openSandboxPolicy(core);
   const parts = createSessionParts(contextOf("sessions"), { catalogue, podium, sandboxPolicy }, cluster);
   parts.provisions.add(async () => ({ gatewayPort: port }));
+  const permitsProject = (tenantId: string, folder: string): Promise<boolean> => repositories.folders.permits(tenantId, folder);
+  parts.directory.permitProjects(permitsProject);
   const editorProjects = new EditorProjects({
     layout: storage.layout,
     catalogue,
-    isPermitted: (tenantId, folder): Promise<boolean> =>
-      repositories.folders.checkVisible(tenantId, folder).then(
-        () => true,
-        () => false,
-      ),
+    isPermitted: permitsProject,
     hiddenPaths: () => hiddenPaths(core.config),
   });
   parts.provisions.add(editorProjects.provide);

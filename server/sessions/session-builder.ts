@@ -73,7 +73,7 @@ export class SessionBuilder {
     const { storage, catalogue, checkpoints, hosts, creditsFor, now, onTurn, onActivity, onQueued } = this.#options;
     const entry = catalogue.outliving(record.agentType);
     const logger = this.#options.logger.child({ tenantId, sessionId: record.id });
-    const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns, inPlaceFolder: record.inPlaceFolder });
+    const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns, project: record });
     const runtime: SessionRuntime = new SessionRuntime({
       record,
       log,

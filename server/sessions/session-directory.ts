@@ -47,6 +47,11 @@ export class SessionDirectory {
     this.#loader.onLoaded = listener;
   }
 
+  /** See `SessionLoader.permitsProject`. */
+  permitProjects(permits: SessionLoader["permitsProject"]): void {
+    this.#loader.permitsProject = permits;
+  }
+
   /** Opens the registries of all tenants. Resumes the turns that were queued when the gateway exited, and the agents that have outlived it. */
   async openAll(): Promise<void> {
     // A failure has been logged, and must not affect other tenants.

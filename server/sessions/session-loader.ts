@@ -15,7 +15,6 @@ import type { SessionOwners } from "./session-owners.ts";
 import type { SessionRuntime } from "./session-runtime.ts";
 import { incompleteForks, readSession, type StoredSession } from "./session-store.ts";
 import type { OpenTurn } from "./state/open-turn.ts";
-import { workspaceOf } from "./workspace-of.ts";
 
 export interface SessionLoaderOptions extends Pick<SessionBuilderOptions, "storage" | "hosts" | "catalogue" | "logger"> {
   /** Returns the rules of an agent's sandbox. Omitted if there are no sandboxes. */
@@ -33,6 +32,8 @@ export class SessionLoader {
   readonly #builder: SessionBuilder;
   /** Completes what an earlier process has begun for a session, before any request or turn uses it. */
   onLoaded: ((tenantId: string, session: SessionRuntime) => Promise<void>) | undefined;
+  /** Whether a tenant may use a folder of the machine. */
+  permitsProject: (tenantId: string, folder: string) => Promise<boolean> = async () => false;
 
   constructor(options: SessionLoaderOptions, builder: SessionBuilder) {
     this.#options = options;
@@ -61,7 +62,8 @@ export class SessionLoader {
     if (owners !== undefined) await this.#settleClaimed(tenantId, row, hydrated.row.lastSeq);
     const { running } = hydrated;
     const { status, lastSeq, inputTokens, outputTokens, cost, epoch } = hydrated.row;
-    const record = { ...row, status, lastSeq, inputTokens, outputTokens, cost, epoch };
+    const isDenied = row.inPlaceFolder !== null && !(await this.permitsProject(tenantId, row.inPlaceFolder));
+    const record = { ...row, status, lastSeq, inputTokens, outputTokens, cost, epoch, ...(isDenied && { isProjectDenied: true }) };
     const runtime = this.#builder.build(tenantId, record, new SessionLog(this.#options.log, tenantId, sessionId, lastSeq), hydrated, false);
     const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
     const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
@@ -115,7 +117,7 @@ export class SessionLoader {
     };
     await StagedRestore.finish(
       storage.layout,
-      { sessionId, workspace: workspaceOf(storage.layout, session) },
+      { sessionId, workspace: session.inPlaceFolder ?? storage.layout.workspace(sessionId) },
       isCommitted,
       logger.child({ tenantId, sessionId }),
     );

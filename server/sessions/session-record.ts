@@ -27,6 +27,8 @@ export interface SessionRecord {
   readonly cwd: string | null;
   /** Real path of `cwd`, if that folder is the session's workspace; null if the session has its own. See `workspaceOf`. */
   readonly inPlaceFolder: string | null;
+  /** Set when the session is loaded if its tenant may no longer use `inPlaceFolder`. Not stored. */
+  readonly isProjectDenied?: boolean;
   /** The repository that the session has from the tenant's GitHub integration; null if it has none. */
   repository: SessionRepository | null;
   /** The registered repository that the session began with; null if there is none. */

@@ -25,7 +25,7 @@ const CHANGEABLE: Columns<Required<SessionChange>> = {
   archived: flag("archived"),
 };
 
-const RECORD: Columns<SessionRecord> = {
+const RECORD: Columns<Omit<SessionRecord, "isProjectDenied">> = {
   ...CHANGEABLE,
   id: "id",
   agentType: "agent_type",
@@ -49,7 +49,12 @@ const RECORD: Columns<SessionRecord> = {
   cost: group({ amount: "cost_amount", currency: "cost_currency" }),
 };
 
-const COLUMNS: Columns<StoredSession> = { ...RECORD, isCopying: flag("is_copying"), copiedSeq: "copied_seq", turnUser: "turn_user" };
+const COLUMNS: Columns<Omit<StoredSession, "isProjectDenied">> = {
+  ...RECORD,
+  isCopying: flag("is_copying"),
+  copiedSeq: "copied_seq",
+  turnUser: "turn_user",
+};
 
 const READ = "SELECT * FROM sessions WHERE id = ?";
 /** Reads the `id` and `epoch` of all sessions. */

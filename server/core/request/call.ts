@@ -9,7 +9,7 @@ import type { Membership } from "./membership.ts";
 
 /** The part of a session that the layers below `sessions/` use. */
 export interface SessionRef {
-  readonly record: { readonly id: string; readonly inPlaceFolder?: string | null };
+  readonly record: { readonly id: string; readonly inPlaceFolder?: string | null; readonly isProjectDenied?: boolean };
   /** `committedSeq` is the sequence number of the last committed event; 0 if there is none. */
   readonly log: { readonly committedSeq: number };
   /** See `SessionRuntime.deletion`. */

@@ -4,10 +4,14 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
 import type { UploadedFile } from "../../../generated/gateway/types.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { projectOf } from "../../files/workspace/project-folder.ts";
 import { readServerNames } from "../../sessions/mcp/mcp-server-store.ts";
+import type { SessionRecord } from "../../sessions/session-record.ts";
 import { completeSessions, readSessions } from "../../sessions/session-store.ts";
 import type { ArchiveExport } from "./archive/archive-export.ts";
+import { sessionEntries } from "./archive/archive-format.ts";
 import { both, needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";
 import type { PackedCheckpoints } from "./archive/session-export.ts";
 import { packCheckpoints } from "./exported-checkpoints.ts";
@@ -97,12 +101,16 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
     await directory.recovery.complete(tenantId, live);
     const ids = batch.map(({ id }) => id);
     const packs = new Map<string, PackedCheckpoints>();
+    const denied = new Set<string>();
     for (const record of await readSessions(storage, tenantId, ids)) {
-      const packed = await packCheckpoints(record, context);
+      if (await isProjectDenied(record, context)) denied.add(record.id);
+      const packed = denied.has(record.id) ? null : await packCheckpoints(record, context);
       if (packed !== null) packs.set(record.id, packed);
     }
     await Promise.all(ids.map((id) => storage.applyWal({ sessionId: id }).catch(unlessCorrupt)));
-    const added = await thread("addSessions", await readSessions(storage, tenantId, ids), packs);
+    const records = await readSessions(storage, tenantId, ids);
+    const permitted = records.map((record) => (denied.has(record.id) ? { ...record, inPlaceFolder: null } : record));
+    const added = await thread("addSessions", permitted, packs);
     for (const { path } of packs.values()) await rm(path);
     return added;
   };
@@ -123,4 +131,20 @@ async function exportSessions({ sessionId }: ExportInput, context: Omit<ExportCo
 /** Ignores that a database is damaged: the thread reports it when it reads the session. */
 function unlessCorrupt(error: unknown): void {
   if (!(error instanceof StorageError) || error.failure !== "corrupt") throw error;
+}
+
+/** Whether a session works in a folder that may no longer be read, which is reported. */
+async function isProjectDenied(
+  record: SessionRecord,
+  { directory, tenantId, tally }: Pick<ExportContext, "directory" | "tenantId" | "tally">,
+) {
+  if (record.inPlaceFolder === null) return false;
+  try {
+    projectOf((await directory.find(tenantId, record.id)).record);
+    return false;
+  } catch (error) {
+    if (!(error instanceof GatewayError)) throw error;
+    tally.error({ entry: sessionEntries(record.id).workspace }, `The files are not exported. ${error.message}`);
+    return true;
+  }
 }

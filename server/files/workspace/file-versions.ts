@@ -11,6 +11,7 @@ import { IgnoredFolders } from "./ignored-folders.ts";
 import { forget, isNewest, isUnreported, type KnownFile, nextUnreported, restoredVersion, toPackEntry } from "./known-file.ts";
 import { readPlacedSkills } from "./placed-skills.ts";
 import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, unlistedReason } from "./present-files.ts";
+import { type ProjectRef, projectOf } from "./project-folder.ts";
 import { type RestoreOptions, type RestoreTarget, StagedRestore } from "./staged-restore.ts";
 import { hashOf, openVersion, VersionBlobs } from "./version-blobs.ts";
 import { fileContents, statWorkspaceEntry } from "./workspace.ts";
@@ -37,7 +38,7 @@ export interface FileVersionsOptions {
   /** Whether the session has run a turn. */
   hasRunTurns: boolean;
   /** The user's project, if that is the workspace. */
-  inPlaceFolder?: string | null;
+  project?: ProjectRef;
 }
 
 type ListedFile = readonly [path: string, file: PresentFile];
@@ -70,6 +71,7 @@ export class FileVersions {
   readonly #storage: Storage;
   readonly #sessionId: string;
   readonly #workspace: string;
+  readonly #project: ProjectRef;
   readonly #isInPlace: boolean;
   readonly #blobs: VersionBlobs;
   readonly #pack: BaselinePack;
@@ -81,7 +83,9 @@ export class FileVersions {
   #hasRunTurns: boolean;
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(storage: Storage, sessionId: string, { isNew, hasRunTurns, inPlaceFolder = null }: FileVersionsOptions) {
+  constructor(storage: Storage, sessionId: string, { isNew, hasRunTurns, project = {} }: FileVersionsOptions) {
+    const { inPlaceFolder = null } = project;
+    this.#project = project;
     this.#storage = storage;
     this.#sessionId = sessionId;
     this.#workspace = inPlaceFolder ?? storage.layout.workspace(sessionId);
@@ -263,7 +267,11 @@ export class FileVersions {
 
   /** Runs captures one after the other. Concurrent ones could assign two numbers to the same version. */
   #serialize<T>(run: () => Promise<T>): Promise<T> {
-    const result = this.#queue.then(run);
+    const result = this.#queue.then(() => {
+      // Throws if the folder may no longer be used.
+      projectOf(this.#project);
+      return run();
+    });
     this.#queue = result.catch(() => undefined);
     return result;
   }

@@ -13,6 +13,7 @@ import { limitPageBytes } from "../../core/request/limit-page-bytes.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { readVersion } from "./file-versions.ts";
 import { readKeptFile } from "./kept-files.ts";
+import { projectOf } from "./project-folder.ts";
 import { listFolder, readWorkspaceFile } from "./workspace.ts";
 import { normalizePath, openInside, resolveInside } from "./workspace-path.ts";
 
@@ -126,7 +127,7 @@ export class FilesService implements FilesHandlers<Call> {
   }
 
   #workspace(session: SessionRef): string {
-    return session.record.inPlaceFolder ?? this.#storage.layout.workspace(session.record.id);
+    return projectOf(session.record) ?? this.#storage.layout.workspace(session.record.id);
   }
 }
 

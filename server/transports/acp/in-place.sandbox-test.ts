@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { Changes } from "../../../generated/gateway/types.ts";
 import { createRepository, git, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { openProject } from "./testing/in-place.ts";
@@ -24,6 +25,14 @@ test("an agent in a user's project commits, but cannot change hooks or configura
   expect(await git(project, "log", "-1", "--format=%s")).toBe("New");
   const rewind = (body: object) => gateway.request("POST", `/api/v1/sessions/${sessionId}/rewind`, { body: { turnId, ...body } });
   expect((await rewind({})).status).toBe(409);
-  expect((await rewind({ confirm: true })).status).toBe(202);
+  expect(await (await rewind({ confirm: true })).json()).toEqual({ turnId });
   expect([await git(project, "rev-parse", "HEAD"), await git(project, "status", "--porcelain")]).toEqual([head, ""]);
+
+  await client.runTurn(sessionId, "echo reviewed > reviewed");
+  const changes = (await (await gateway.request("GET", `/api/v1/sessions/${sessionId}/changes`)).json()) as Changes;
+  expect(changes.items).toMatchObject([{ path: "reviewed" }]);
+  const body = { message: "Reviewed", tree: changes.to };
+  const receipt = await (await gateway.request("POST", `/api/v1/sessions/${sessionId}/commits`, { body })).json();
+  expect(receipt).toEqual({ commit: await git(project, "rev-parse", "HEAD"), tree: changes.to });
+  expect([await git(project, "log", "-1", "--format=%s"), await git(project, "status", "--porcelain")]).toEqual(["Reviewed", ""]);
 });

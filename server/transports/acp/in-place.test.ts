@@ -27,13 +27,24 @@ test("REPOSITORY_ROOTS decides who works in place, and the others are told once"
     OfficialClient.connect(gateway.url, { token: "other~eve" }),
   ]);
 
-  expect(await (await openProject(ada, project)).run("ls")).toBe("README.md");
+  const { sessionId, run } = await openProject(ada, project);
+  expect(await run("ls")).toBe("README.md");
+  sh(project, "mkdir -p outer/inner other/inner");
+  const inner = await openProject(ada, join(project, "outer/inner"));
+  await run("rm -r outer; ln -s other outer");
+  expect((await gateway.request("GET", `/api/v1/sessions/${inner.sessionId}/files`, { token: "acme~ada" })).status).toBe(403);
   expect(await (await openProject(eve, project)).run("ls")).toMatch(
     /^The agent cannot see your project.*REPOSITORY_ROOTS.*\n\nNo output\.$/,
   );
   const remote = await openProject(ada, project, { folderId: "another-machine:1:2" });
   expect(await remote.run("ls")).toContain("another machine");
   expect(await remote.run("ls")).toBe("No output.");
+
+  await gateway.close();
+  const restarted = await startTestGateway({ catalogue: shellAgents(), withTokens: true, dataDir: gateway.dataDir });
+  const status = async (method: string, path = "") =>
+    (await restarted.request(method, `/api/v1/sessions/${sessionId}${path}`, { token: "acme~ada" })).status;
+  expect([await status("GET", "/files"), await status("GET"), await status("DELETE")]).toEqual([403, 200, 204]);
 });
 
 test("turns, skills, a fork, a rewind and a deletion keep the user's work and leave .git as it is", async () => {

@@ -1,3 +1,4 @@
+import { projectOf } from "../../../files/workspace/project-folder.ts";
 import type { BaseOrigins } from "../../../sessions/changes/branch-bases.ts";
 import type { Mirrors } from "../origins/mirrors.ts";
 import type { Origins } from "../origins/origins.ts";
@@ -13,7 +14,7 @@ export function baseOrigins(origins: Pick<Origins, "ofSession">, mirrors: Pick<M
     async hooksPath(tenantId, record) {
       // A review does not depend on the folder. `refresh` reports if it is gone.
       const origin = record.source?.kind === "folder" ? await origins.ofSession(tenantId, record).catch(() => null) : null;
-      const folder = record.inPlaceFolder ?? origin?.location;
+      const folder = projectOf(record) ?? origin?.location;
       return folder === undefined ? null : folderHooksPath(folder).catch(() => null);
     },
   };

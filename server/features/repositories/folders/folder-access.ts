@@ -47,6 +47,14 @@ export class FolderAccess {
     throw new GatewayError("NOT_FOUND", `The folder does not exist on the gateway's machine, or the gateway may not read it.${advice}`);
   }
 
+  /** Whether `checkVisible` accepts a folder, or would if it existed. */
+  permits(tenantId: string, path: string): Promise<boolean> {
+    return this.checkVisible(tenantId, path).then(
+      () => true,
+      (error: unknown) => error instanceof GatewayError && error.code === "NOT_FOUND",
+    );
+  }
+
   /** Returns the real paths of a tenant's roots that exist. In development mode without any, that is the home folder. */
   roots(tenantId: string): Promise<string[]> {
     const { devMode, repositoryRoots } = this.#options;
