@@ -27,6 +27,7 @@ const VALID: Readonly<Record<string, Message>> = {
     projectId: randomUUID(),
     metadata: { a: [1] },
     repository: { owner: "acme", name: "website", ref: "main" },
+    source: { repositoryId: randomUUID(), ref: "main", includeUncommitted: true },
     settings: { modeId: "ask", options: { model: "large" } },
     mcpServers: { tickets: { url: "https://tickets.example.com/mcp" } },
   },
