@@ -74,12 +74,12 @@ async function isLarger(root: string, maxBytes: number): Promise<boolean> {
   let bytes = 0;
   const folders = [root];
   for (let folder = folders.pop(); folder !== undefined; folder = folders.pop()) {
-    for (const entry of (await readdir(folder, { withFileTypes: true }).catch(nullIfMissing)) ?? []) {
-      const path = join(folder, entry.name);
-      if (entry.isDirectory()) folders.push(path);
-      else bytes += (await lstat(path).catch(nullIfMissing))?.size ?? 0;
-      if (bytes > maxBytes) return true;
-    }
+    const parent = folder;
+    const entries = (await readdir(parent, { withFileTypes: true }).catch(nullIfMissing)) ?? [];
+    for (const entry of entries) if (entry.isDirectory()) folders.push(join(parent, entry.name));
+    const files = entries.filter((entry) => !entry.isDirectory()).map(({ name }) => lstat(join(parent, name)).catch(nullIfMissing));
+    for (const facts of await Promise.all(files)) bytes += facts?.size ?? 0;
+    if (bytes > maxBytes) return true;
   }
   return false;
 }
