@@ -5,7 +5,7 @@ const ASTRAL = "😀";
 const UUID = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
 
 /** Valid texts for fields with a pattern. */
-const FORMS = [UUID, "a", "127.0.0.1:4100", "QUJD", "7", "0".repeat(64), "0".repeat(8), "UTC", "a.a", "2026-03-12"];
+const FORMS = [UUID, "a", "127.0.0.1:4100", "QUJD", "7", "0".repeat(64), "0".repeat(8), "0".repeat(40), "UTC", "a.a", "2026-03-12"];
 
 /** Texts that a pattern may have to reject. */
 const NASTY = [

@@ -97,7 +97,7 @@ test("apply adds to uncommitted files, can be repeated, and neither overwrites n
 test("the first commit of an empty repository is reviewed and merged", async () => {
   const folder = await createRepository();
   await sh(folder, "rm -rf .git README.md; git init -qb main");
-  const { call, changes, deliver, work } = await startDeliveries(folder);
+  const { gateway, call, changes, deliver, work } = await startDeliveries(folder);
   await work("echo 1 > a");
   const { to: tree, ...reviewed } = await changes();
   expect(reviewed).toMatchObject({ items: [{ path: "a" }], head: null });
@@ -106,6 +106,8 @@ test("the first commit of an empty repository is reviewed and merged", async () 
   expect(await changes()).toMatchObject({ items: [{ path: "a" }], commits: [{ subject: "First" }] });
   expect(await deliver("merge")).toMatchObject({ branch: "main" });
   expect(await sh(folder, "git status --porcelain; cat a")).toBe("1");
+  const journal = async () => (await gateway.request("GET", "/api/v1/journal")).text();
+  await expect.poll(journal).toMatch(/session\.committed.*session\.delivered/);
 });
 
 test.skipIf(spawnSync("git", ["lfs", "version"]).status !== 0)("files of LFS arrive with their content", async () => {

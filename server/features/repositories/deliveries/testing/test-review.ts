@@ -14,8 +14,8 @@ export async function sh(cwd: string, script: string): Promise<string> {
 }
 
 /** Starts a gateway with a session on a folder. */
-export async function startReview(folder: string, source: Omit<SourceReference, "repositoryId"> = {}) {
-  const { gateway, client, open, shell } = await startClones();
+export async function startReview(folder: string, source: Omit<SourceReference, "repositoryId"> = {}, env: Record<string, string> = {}) {
+  const { gateway, client, open, shell } = await startClones(env);
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
   const session = await open({ source: { repositoryId, ...source } });
   const url = `/api/v1/sessions/${session.id}`;
