@@ -62,7 +62,7 @@ export const COMMANDS = [
 async function pushOf(
   sessionId: string,
   { commit, replaces }: { readonly commit?: string | undefined; readonly replaces?: string | undefined },
-  readChanges: () => Promise<{ readonly body: Changes }>,
+  readChanges: () => PromiseLike<{ readonly body: Changes }>,
 ): Promise<{ push: { commit: string; replaces?: string }; warning?: string }> {
   const lease = replaces === undefined ? {} : { replaces };
   if (commit !== undefined) return { push: { commit, ...lease } };

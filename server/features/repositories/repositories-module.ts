@@ -22,7 +22,7 @@ export function repositoriesModule(
   integrations: Integrations,
   credential: OriginsOptions["credential"],
 ) {
-  const { storage, config, now } = context;
+  const { config, now } = context;
   const { store, folders, origins, branches, remotes, mirrors, removal } = createOriginParts(context, parts, integrations, credential);
   const changes = createChanges(context, parts.git, baseOrigins(origins, mirrors));
   const pullRequests = pullRequestParts(context, parts, { github: integrations.github, origins, remotes, branches });
