@@ -1,7 +1,9 @@
 import { readFile, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { createRepository, git, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
+import type { Session } from "#sdk";
+import { MockHost } from "../../../server/features/repositories/pull-requests/testing/mock-hosts.ts";
+import { createRepository, git, registerRepository, runShell, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findings, findingsInBothThemes } from "./accessibility.ts";
@@ -12,15 +14,14 @@ const CART = "export function total(items) {\n  let sum = 0;\n  for (const { pri
 test("a task on a folder with uncommitted work ends as a reviewed commit on a branch of that folder", async () => {
   const folder = await createRepository({ "cart.js": CART, "deploy.sh": "echo deploy\n", "old name.md": "# Shop\n" });
   await writeFile(join(folder, "notes.md"), "Quantities are ignored.\n");
-  const gateway = await startTestGateway({ catalogue: shellAgents() });
+  const gateway = await startTestGateway({ catalogue: shellAgents(), env: { REPOSITORY_ROOTS: `*=${dirname(folder)}` } });
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/repositories`);
   const dialog = page.getByRole("dialog");
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await button("Add a repository").click();
-  await dialog.getByLabel("Folder", { exact: true }).fill(folder);
   await dialog.getByLabel("Set-up command").fill("echo installed 3 packages");
-  await dialog.locator(".choices button").first().click();
-  await button("Parent folder").waitFor();
+  await button(dirname(folder)).click();
+  await button("project git repository").click();
   expect(await findings(page)).toEqual([]);
   await button("Add").click();
   await page.getByText(`${folder} · main`).waitFor();
@@ -70,4 +71,39 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   await dialog.getByRole("button", { name: "Rewind" }).click();
   await page.getByRole("link", { name: "Changes 1" }).waitFor();
   expect(complaints).toEqual([]);
+});
+
+test("a pull request is created from the review, shows a failed check, and is replaced only after a warning", async () => {
+  const host = await MockHost.start("github");
+  const gateway = await startTestGateway({ catalogue: shellAgents(), config: { integrationNetworks: ["127.0.0.1"] } });
+  const call = async <Body>(method: string, path: string, body?: object) =>
+    (await (await gateway.request(method, `/api/v1${path}`, body && { body })).json()) as Body;
+  await call("PUT", "/credentials/host", { value: host.token });
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "github", location: host.location, credential: "host" });
+  const { id, source } = await call<Session>("POST", "/sessions", { agentType: "shell", name: "Login", source: { repositoryId } });
+  const client = await gateway.connect();
+  await client.join(id);
+  await runShell(client, id, "echo 1 > login.js && git add . && git commit -qm One");
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/changes`);
+  const dialog = page.getByRole("dialog");
+  await page.getByRole("button", { name: "Create pull request" }).click();
+  await dialog.getByRole("button", { name: "Create pull request" }).click();
+  await dialog.getByRole("link", { name: "Login #1" }).waitFor();
+  await page.keyboard.press("Escape");
+
+  await host.reportFailure(await git(host.pushUrl, "rev-parse", source?.branch ?? ""));
+  await call("GET", `/sessions/${id}/pull-request`);
+  await page.locator(".page-header").getByRole("link", { name: "#1 · 1 check failed" }).waitFor();
+  await page.getByRole("button", { name: "Ask the agent to fix it" }).click();
+  await expect.poll(() => page.getByRole("textbox").inputValue()).toMatch(/pull request #1 failed.*\n- test/);
+
+  await runShell(client, id, "echo 2 > login.js && git commit -qa --amend -m Two");
+  await page.getByRole("button", { name: "Update pull request" }).click();
+  await dialog.getByRole("button", { name: "Update pull request" }).click();
+  await dialog.getByRole("button", { name: "Replace the branch" }).waitFor();
+  expect(await git(host.pushUrl, "show", `${source?.branch}:login.js`)).toBe("1");
+  await dialog.getByRole("button", { name: "Replace the branch" }).click();
+  await dialog.getByRole("heading", { name: "The pull request is updated" }).waitFor();
+  expect(await git(host.pushUrl, "show", `${source?.branch}:login.js`)).toBe("2");
+  expect(complaints).toEqual([expect.stringContaining("409")]);
 });

@@ -15,11 +15,11 @@ async function open() {
     expect((await gateway.request(method, `/api/v1${path}`, { body })).ok).toBe(true);
   await api("PUT", "/integrations/github", { token: GITHUB_TOKEN, url: github.apiUrl });
   await api("POST", "/github/repositories/acme/website/issues", { title: "The login fails", body: "Once a day." });
-  return { github, gateway, ...(await openConsole(await useBrowser(), gateway.url)) };
+  return { gateway, ...(await openConsole(await useBrowser(), gateway.url)) };
 }
 
-test("a person begins a session with an issue of a repository, and creates a pull request from it", async () => {
-  const { github, page, complaints } = await open();
+test("a person begins a session with an issue of a repository", async () => {
+  const { page, complaints } = await open();
   await page.getByLabel("Agent", { exact: true }).selectOption("Echo");
   await page.getByRole("button", { name: "No repository" }).click();
   const dialog = page.getByRole("dialog");
@@ -38,15 +38,6 @@ test("a person begins a session with an issue of a repository, and creates a pul
 
   await page.getByText("acme/website · main").waitFor();
   await page.getByText("Once a day.").first().waitFor();
-  await page.getByRole("button", { name: "More actions" }).click();
-  await page.getByRole("button", { name: "Create pull request" }).click();
-  await dialog.getByLabel("Title").fill("Repair the login");
-  expect(await dialog.getByLabel("Into the branch").inputValue()).toBe("main");
-  await expectNoOverflow(page);
-  expect(await findings(page)).toEqual([]);
-  await dialog.getByRole("button", { name: "Create pull request" }).click();
-  await dialog.getByRole("link", { name: "Repair the login #1" }).waitFor();
-  expect(github.lists.get("/repos/acme/website/pulls")).toMatchObject([{ title: "Repair the login", base: { ref: "main" } }]);
   expect(complaints).toEqual([]);
 });
 

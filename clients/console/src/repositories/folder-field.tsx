@@ -15,10 +15,12 @@ export function FolderField({ name }: { name: string }): JSX.Element {
   const [trail, setTrail] = useState<readonly string[]>([]);
   const frame = useRef<HTMLFieldSetElement>(null);
   const opened = trail.at(-1);
-  const { value: folders, problem } = useLoaded(
+  const { value, problem } = useLoaded(
     () => all(rest.folders.list({ limit: PAGE, ...(opened === undefined ? {} : { path: opened }) })),
     [opened],
   );
+  // Hidden folders can still be typed.
+  const folders = value?.filter((folder) => opened === undefined || folder.isRepository || !/\/\.[^/]*$/.test(folder.path));
   const move = (next: readonly string[]) => {
     setTrail(next);
     // The focused button is about to disappear.
@@ -44,7 +46,7 @@ export function FolderField({ name }: { name: string }): JSX.Element {
           </header>
         )}
         {problem !== null && <p class="bad padded">{problem.message}</p>}
-        {folders === null && problem === null && <Skeleton lines={2} />}
+        {value === null && problem === null && <Skeleton lines={2} />}
         {folders?.length === 0 && <p class="soft padded">{opened === undefined ? text.noRoots : text.noFolders}</p>}
         <ul class="choices">
           {folders?.map((folder) => (

@@ -54,26 +54,29 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
           </>
         )}
         {!isFolder && may("credential:manage") && <CredentialField value={credential} onChange={setCredential} />}
-        <Field
-          label={repository === undefined ? text.optionalName : text.name}
-          name="name"
-          maxLength={200}
-          required={repository !== undefined}
-          defaultValue={repository?.name}
-          autoComplete="off"
-        />
         <label class="field">
           {text.setupCommand}
           <textarea class="input mono" name="setup" rows={1} defaultValue={repository?.setupCommand} {...VERBATIM} />
           <span class="soft">{text.setupHint}</span>
         </label>
-        {isFolder && (
-          <label class="field">
-            {text.copyFiles}
-            <textarea class="input mono" name="patterns" rows={2} defaultValue={repository?.copyFiles?.join("\n")} {...VERBATIM} />
-            <span class="soft">{text.copyFilesHint}</span>
-          </label>
-        )}
+        <details class="more-options" open={repository !== undefined}>
+          <summary>{text.moreOptions}</summary>
+          <Field
+            label={repository === undefined ? text.optionalName : text.name}
+            name="name"
+            maxLength={200}
+            required={repository !== undefined}
+            defaultValue={repository?.name}
+            autoComplete="off"
+          />
+          {isFolder && (
+            <label class="field">
+              {text.copyFiles}
+              <textarea class="input mono" name="patterns" rows={2} defaultValue={repository?.copyFiles?.join("\n")} {...VERBATIM} />
+              <span class="soft">{text.copyFilesHint}</span>
+            </label>
+          )}
+        </details>
       </Form>
     </Dialog>
   );

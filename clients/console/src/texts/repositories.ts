@@ -45,6 +45,7 @@ export const repositoriesText = {
   noCredential: "None",
   credentialHint: "A private repository needs a credential with a token, or with USER:PASSWORD.",
   manageCredentials: "Manage credentials",
+  moreOptions: "More options",
   optionalName: "Name (optional)",
   setupCommand: "Set-up command (optional)",
   setupHint: "Runs in each new clone before its first turn, for example npm ci.",
