@@ -299,16 +299,22 @@ export class FileVersions {
   /** Records versions and removals without events. Returns the versions that it has added, by path. */
   async #addToBaseline(files: readonly ListedFile[], removed: readonly string[], stop: AbortSignal): Promise<ReadonlyMap<string, unknown>> {
     const known = await this.#knownFiles();
+    const unchanged = new Set<string>();
     const added = await this.#pack.add(
       files.map(([path]) => path),
       {
         openFile: (path) => openVersion(this.#workspace, path),
-        isKnown: (path, version) => isNewest(known.get(path), version),
+        isKnown(path, version) {
+          if (isNewest(known.get(path), version)) unchanged.add(path);
+          return unchanged.has(path);
+        },
         stop,
       },
     );
     for (const [path, { stamp }] of files) {
-      const version = added.get(path);
+      const [version, last] = [added.get(path), known.get(path)];
+      // All files of a fork have new stamps. Without this, each scan would read them again.
+      if (last !== undefined && unchanged.has(path)) last.stamp = stamp;
       if (version === undefined || isNewest(known.get(path), version)) continue;
       known.set(path, { ...version, iteration: nextUnreported(known.get(path)), deleted: false, stamp });
     }
