@@ -107,7 +107,7 @@ test("the first commit of an empty repository is reviewed and merged", async () 
   expect(await deliver("merge")).toMatchObject({ branch: "main" });
   expect(await sh(folder, "git status --porcelain; cat a")).toBe("1");
   const journal = async () => (await gateway.request("GET", "/api/v1/journal")).text();
-  await expect.poll(journal).toMatch(/session\.committed.*session\.delivered/);
+  await expect.poll(journal).toMatch(/session\.delivered.*session\.committed/);
 });
 
 test.skipIf(spawnSync("git", ["lfs", "version"]).status !== 0)("files of LFS arrive with their content", async () => {
