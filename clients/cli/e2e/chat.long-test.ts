@@ -125,6 +125,12 @@ test("lines of a pipe are turns, one after the other, and the end of the input i
   expect(client.errors).toBe("");
 });
 
+test("/rewind shows its effect, and undoes the last turn only after a yes", async () => {
+  const client = await chat(await sharedGateway(), "--agent", "echo");
+  expect(await client.finish("hello", "/rewind", "no", "/rewind", "y", "again")).toBe(0);
+  expect(client.conversation).toMatch(/No file changes\.\nNothing was rewound\.\nNo file changes\.\nTurns were rewound by .*\n> again/);
+});
+
 test("a long answer is printed to its end before the input's end is minded", async () => {
   const gateway = await sharedGateway();
   const client = await chat(gateway, "--agent", "echo");
