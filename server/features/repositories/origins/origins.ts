@@ -105,13 +105,6 @@ export class Origins {
     if (credential === null) this.#options.onGithubRejection(tenantId);
   }
 
-  /** Asks GitHub for the default branch of a repository of the integration. */
-  async defaultBranchAtGithub({ tenantId, name }: Origin): Promise<string> {
-    const [owner = "", repo = ""] = name.split("/");
-    const { github } = this.#options;
-    return (await github.ask(tenantId, (octokit) => octokit.request("GET /repos/{owner}/{repo}", { owner, repo }))).default_branch;
-  }
-
   async #stillRegistered(tenantId: string, id: string): Promise<Origin> {
     const repository = await this.#options.store.read(tenantId, id);
     if (repository === null) throw new GatewayError("INVALID_STATE", "The repository of the session has been removed from the gateway.");

@@ -56,7 +56,7 @@ async function prepared(kind: Origin["kind"], location: string, maxBytes = 2 ** 
   return { origin, remotes, mirrors, shell };
 }
 
-test("a session pushes its own branch only, and one of the GitHub integration all but the default branch", async () => {
+test("a session pushes its own branch only, and one of the GitHub integration every branch", async () => {
   const server = await GitServer.start({ password: TOKEN });
   const { origin, remotes, shell } = await prepared("gitea", await server.add("acme/shop"));
   const refs = () => git(server.pathOf("acme/shop"), "for-each-ref", "--format=%(refname) %(subject)");
@@ -71,8 +71,8 @@ test("a session pushes its own branch only, and one of the GitHub integration al
   await shell(remote, "git -C work push origin HEAD:own");
 
   const older = await remotes.forSession({ ...origin, id: null }, "older", null);
-  expect(await shell(older, "git -C work push origin HEAD:main; git -C work push origin HEAD:other")).toContain("the default branch main");
-  expect(await refs()).toBe("refs/heads/main First commit\nrefs/heads/other Work\nrefs/heads/own Work");
+  await shell(older, "git -C work push origin HEAD:main HEAD:other");
+  expect(await refs()).toBe("refs/heads/main Work\nrefs/heads/other Work\nrefs/heads/own Work");
 });
 
 test("a neighbour on the server is asked without the token, and transfers of LFS hide it", async () => {

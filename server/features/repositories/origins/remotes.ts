@@ -14,7 +14,7 @@ import type { SessionBranches } from "./session-branches.ts";
 export interface RemotesOptions {
   readonly proxy: GitProxy;
   readonly open: OpenRequest;
-  readonly origins: Pick<Origins, "current" | "list" | "token" | "reportRejection" | "defaultBranchAtGithub">;
+  readonly origins: Pick<Origins, "current" | "list" | "token" | "reportRejection">;
   readonly branches: Pick<SessionBranches, "add">;
   /** Brings the mirror of an origin up to date. */
   readonly refresh: (origin: Origin) => Promise<void>;
@@ -50,7 +50,7 @@ export class Remotes {
   /**
    * Gives the programs of a session access to its origin, and to no other repository, until `end`. They fetch a folder from its mirror.
    *
-   * @param branch the only branch that they may push. Without a registered repository, they may push all but the default branch.
+   * @param branch the only branch that they may push. Without a registered repository, they may push every ref that the token can.
    */
   async forSession(origin: Origin, sessionId: string, branch: string | null): Promise<Remote> {
     const { proxy, origins, refresh } = this.#options;
@@ -126,19 +126,14 @@ export class Remotes {
   }
 
   async #checkPush(origin: Origin, sessionId: string, branch: string | null, commands: PushCommands): Promise<string | null> {
-    const { origins, branches } = this.#options;
+    const { branches } = this.#options;
     const { updates, capabilities } = commands;
+    if (origin.id !== null) {
     // At GitLab, options can merge a branch without a review.
     if (capabilities.includes("push-options")) return "this session cannot push with options";
-    if (origin.id !== null) {
       const isOwn = updates.every(({ ref }) => branch !== null && ref === BRANCHES + branch);
       return isOwn ? null : `this session can push only its own branch: git push origin HEAD:${BRANCHES}${branch}`;
     }
-    // The first push to an empty repository creates its default branch.
-    const changed = updates.filter(({ isCreation }) => !isCreation);
-    const main = changed.length === 0 ? null : await origins.defaultBranchAtGithub(origin);
-    if (changed.some(({ ref }) => ref === BRANCHES + main))
-      return `this session cannot push to the default branch ${main}; use another branch`;
     const created = updates.flatMap(({ ref, isCreation }) => (isCreation && ref.startsWith(BRANCHES) ? [ref.slice(BRANCHES.length)] : []));
     if (created.length > 0) await branches.add(sessionId, created);
     return null;
