@@ -190,7 +190,7 @@ interface SessionChanges {
     ...PageRequest,
 
     /**
-     * What the files are compared with.
+     * State that the files are compared with.
      * - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
      * - `uncommitted`: HEAD.
      * - `turn`: the start of the turn `turnId` is compared with its end.

@@ -13,7 +13,7 @@ model AffectedFiles {
   paths: WorkspacePath[];
 }
 
-/** What a rewind would do to the workspace as it is now. */
+/** Effects that a rewind would have on the workspace as it is now. */
 model RewindPreview {
   /** Files that it would delete. `.git` is the repository that a rewound turn has created. */
   deleted: AffectedFiles;
@@ -27,7 +27,7 @@ model RewindPreview {
   /** Commits that would no longer be checked out, newest first, at most `rewindPreviewCommits`. */
   commits: CommitSummary[];
 
-  /** Those of `commits` that were pushed or delivered. They stay where they went. */
+  /** Commits of `commits` that were pushed or delivered. They stay where they went. */
   deliveredCommits: GitObjectId[];
 
   /** Branch that would be checked out. Present if it is another one than now. */

@@ -37,7 +37,7 @@ interface Occasion extends Pick<CheckpointCreated, "moment" | "turnId"> {
   readonly onRead?: () => void;
 }
 
-/** What is known about a session while it is loaded. */
+/** State of a session while it is loaded. */
 interface Known {
   newest: Checkpoint | null;
   /** Modification time of the index when it was refreshed. */

@@ -43,7 +43,7 @@ export interface GitPlace {
 
 type GitSession = Pick<SessionRecord, "id" | "agentType" | "source" | "repository" | "inPlaceFolder">;
 
-/** What a sandbox is made of. */
+/** Folders and rules of a sandbox. */
 interface Plan extends Pick<GitPlace, "workspace" | "mirror"> {
   readonly isolation: Isolation | undefined;
   /** A clone replaces the folder of the workspace. */

@@ -24,7 +24,7 @@ export interface GitCall {
   readonly onLine?: ((line: string) => boolean) | undefined;
 }
 
-/** How git has ended. */
+/** Exit status of git. */
 export interface GitExit {
   readonly exitCode: number;
   /** The last lines of standard error. */
@@ -53,6 +53,9 @@ const MAX_LINE_LENGTH = 8192;
 /** Maximum size of the output that is held in memory. */
 const MAX_OUTPUT_BYTES = 256 * 1024 * 1024;
 
+/** Starts git outside of any sandbox. */
+export const OUTSIDE: Pick<Sandbox, "start"> = { start: (command) => ProcessGroup.start(command) };
+
 /**
  * Runs git in one folder. All methods throw a `GitError` if it cannot be started or is killed.
  *
@@ -73,7 +76,7 @@ export class Git {
 
   /** Returns git outside of any sandbox, for repositories that no session can write: mirrors, stores and the folders of users. */
   static outside(cwd: string, environment: Variables = {}): Git {
-    return new Git({ start: (command) => ProcessGroup.start(command) }, cwd, environment);
+    return new Git(OUTSIDE, cwd, environment);
   }
 
   /** Returns the same git with further variables. */

@@ -5,7 +5,7 @@ import type { Layout } from "../../core/storage/layout.ts";
 import { nullIfAbsent } from "../../core/util/missing-files.ts";
 import type { SessionRecord } from "../session-record.ts";
 
-/** What a session began from. */
+/** The repository and ref that a session began from. */
 export interface SessionBase {
   /** Absolute path of the mirror. It does not exist before the first clone, nor for a session that was imported or is older than mirrors. */
   readonly mirror: string;

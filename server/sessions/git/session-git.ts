@@ -8,7 +8,7 @@ import { setSessionFields } from "../session-store.ts";
 import type { Checkpoints } from "./checkpoints.ts";
 import type { GitSandboxes } from "./git-sandboxes.ts";
 
-/** What other modules need for the repositories of sessions. */
+/** Services for the repositories of sessions. */
 export interface SessionGit {
   readonly sandboxes: GitSandboxes;
   readonly checkpoints: Checkpoints;

@@ -11,7 +11,7 @@ import { CLOCK_LAG_MS } from "./rewind-plan.ts";
 import { type CheckpointMark, checkpointMarksAfter, type TurnStart } from "./rewind-queries.ts";
 
 /**
- * What a rewind does to the repository of a workspace.
+ * Effect of a rewind on the repository of a workspace.
  * - a checkpoint: restores it.
  * - `remove`: deletes `.git`, which a rewound turn has created.
  * - `keep`: nothing, because its earlier state is unknown.

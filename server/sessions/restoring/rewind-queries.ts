@@ -31,7 +31,7 @@ export interface TurnStart {
   readonly ts: number;
 }
 
-/** An event that tells which state the repository had at the start of a turn. */
+/** An event that shows which state the repository had at the start of a turn. */
 export interface CheckpointMark {
   /** `change`: files have changed, or a crash has hidden whether they have. */
   readonly kind: "before_turn" | "after_turn" | "failed" | "change";

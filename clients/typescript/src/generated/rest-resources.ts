@@ -637,7 +637,7 @@ export interface SessionChangesListParams {
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   readonly cursor?: Cursor;
   /**
-   * What the files are compared with.
+   * State that the files are compared with.
    * - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
    * - `uncommitted`: HEAD.
    * - `turn`: the start of the turn `turnId` is compared with its end.

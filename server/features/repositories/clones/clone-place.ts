@@ -3,7 +3,7 @@ import { Git } from "../../../sessions/git/git.ts";
 
 /** A repository that is being cloned, in which no agent has worked yet. */
 export interface ClonePlace {
-  readonly sandbox: Sandbox;
+  readonly sandbox: Pick<Sandbox, "start">;
   /** Absolute path of its working files. */
   readonly root: string;
   /** The user's folder that it comes from; null if it comes from a server. */

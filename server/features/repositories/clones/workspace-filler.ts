@@ -1,11 +1,11 @@
 import { join } from "node:path";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { NoSandbox } from "../../../agents/process/no-sandbox.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { readMember } from "../../../identity/people/members/member-store.ts";
+import { OUTSIDE } from "../../../sessions/git/git.ts";
 import type { GitSandboxes } from "../../../sessions/git/git-sandboxes.ts";
 import { baseOf, type SessionBase } from "../../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
@@ -93,8 +93,7 @@ export class WorkspaceFiller {
         await limitedDownload(limits, root, async (limited) => {
           const place: ClonePlace = { sandbox, root, folder, url, environment, proxyPort: gitProxy?.port, signal: limited };
           if (!isRestored) notes.push(...(await this.#clone(place, session, { mirror: base.mirror, ref }, mirror !== null)));
-          else if (mirror !== null && (await borrows(root)))
-            await writeRefs(root, mirror, await refsOf(mirror, limited), ref);
+          else if (mirror !== null && (await borrows(root))) await writeRefs(root, mirror, await refsOf(mirror, limited), ref);
           await writeConfig(root, settings);
           notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
           if (folder !== null) notes.push(...(await copyFiles(folder, origin?.copyFiles ?? [], root, limited)));
@@ -117,7 +116,7 @@ export class WorkspaceFiller {
 
   /** @param isMounted whether the sandbox has the mirror. Otherwise git runs outside of it, and copies the objects */
   async #clone(given: ClonePlace, { id, source }: SessionRecord, base: SessionBase, isMounted: boolean): Promise<readonly string[]> {
-    const place = isMounted ? given : { ...given, sandbox: new NoSandbox() };
+    const place = isMounted ? given : { ...given, sandbox: OUTSIDE };
     const uncommitted = await readUncommitted(this.#options.storage.layout.uncommitted(id));
     await clone(place, { ...base, refs: await refsOf(base.mirror, place.signal), branch: source?.branch ?? null, uncommitted });
     if (!isMounted) await dissociate(place);

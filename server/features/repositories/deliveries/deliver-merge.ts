@@ -76,7 +76,7 @@ async function merge({ bare }: Staging, sides: { branch: string; head: string; s
   return bare.text(["commit-tree", "-p", head, "-p", commit, tree], { input: `Merge branch '${source}' into ${branch}\n` });
 }
 
-/** Git would refuse most of these, too, but not name them reliably, and overwrites ignored files on a branch without commits. */
+/** Git would reject most of these, too, but not name them reliably, and overwrites ignored files on a branch without commits. */
 async function expectUntouched({ git, folder }: Staging, changes: readonly TreeChange[]): Promise<void> {
   const status = await git.bytes(["status", "--porcelain", "-z", "--no-renames", "--untracked-files=no", "--ignore-submodules=all"]);
   const dirty = new Set(splitBytes(status, "\0").map((entry) => decodePath(entry.subarray("XY ".length))));

@@ -1,6 +1,6 @@
 import { isAbsolute, relative, resolve, sep } from "node:path";
-import { type Command, ProcessGroup } from "../../../agents/process/process-group.ts";
-import { configVariables, Git } from "../../../sessions/git/git.ts";
+import type { Command } from "../../../agents/process/process-group.ts";
+import { configVariables, Git, OUTSIDE } from "../../../sessions/git/git.ts";
 
 /** Name and address for a commit. */
 export interface Author {
@@ -33,7 +33,7 @@ export function userGit(folder: string, settings: readonly (readonly string[])[]
       if (value === undefined) delete env[name];
       else env[name] = value;
     }
-    return ProcessGroup.start({ ...command, env });
+    return OUTSIDE.start({ ...command, env });
   };
   // With an explicit repository, git neither looks in the folders above nor follows `core.worktree`.
   const place = { GIT_DIR: resolve(folder, ".git"), GIT_WORK_TREE: folder, GIT_ALLOW_PROTOCOL: "none" };

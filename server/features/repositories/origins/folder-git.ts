@@ -1,7 +1,7 @@
 import { homedir } from "node:os";
 import { join } from "node:path";
-import { type Command, ProcessGroup } from "../../../agents/process/process-group.ts";
-import { Git } from "../../../sessions/git/git.ts";
+import type { Command } from "../../../agents/process/process-group.ts";
+import { Git, OUTSIDE } from "../../../sessions/git/git.ts";
 
 type Setting = readonly [key: string, value: string];
 
@@ -35,7 +35,7 @@ export function folderGit(folder: string): Git {
       env[`GIT_CONFIG_KEY_${count}`] = key;
       env[`GIT_CONFIG_VALUE_${count++}`] = value;
     }
-    return ProcessGroup.start({ ...command, env: { ...env, GIT_CONFIG_COUNT: String(count) } });
+    return OUTSIDE.start({ ...command, env: { ...env, GIT_CONFIG_COUNT: String(count) } });
   };
   return new Git({ start }, folder, { GIT_NO_LAZY_FETCH: "1" });
 }

@@ -16,7 +16,7 @@ export interface OriginsOptions {
   readonly layout: Layout;
   readonly store: Pick<RepositoryStore, "read" | "all">;
   readonly folders: Pick<FolderAccess, "check">;
-  readonly github: Pick<GithubIntegration, "access" | "ask">;
+  readonly github: Pick<GithubIntegration, "access">;
   /** Returns the value of a tenant's credential; null if it does not exist. */
   readonly credential: (tenantId: string, name: string) => Promise<string | null>;
   /** Called when GitHub rejects the token of a tenant's integration. */

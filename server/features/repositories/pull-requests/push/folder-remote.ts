@@ -1,8 +1,7 @@
 import { join } from "node:path";
 import { minimalEnvironment } from "../../../../agents/process/process-environment.ts";
-import { ProcessGroup } from "../../../../agents/process/process-group.ts";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
-import { configVariables, Git } from "../../../../sessions/git/git.ts";
+import { configVariables, Git, OUTSIDE } from "../../../../sessions/git/git.ts";
 import type { PushRemote } from "./remote-branches.ts";
 
 /** Variables by which git finds the user's configuration, keys, credential helpers and proxies. */
@@ -29,7 +28,7 @@ const UNATTENDED = {
 /** Returns git as the user of the gateway's process would run it. Only for development mode. */
 function userGit(cwd: string, variables: Readonly<Record<string, string>> = {}): Git {
   const env = { ...minimalEnvironment(process.env, USER_VARIABLES), ...UNATTENDED, ...variables };
-  return new Git({ start: (command) => ProcessGroup.start({ ...command, env }) }, cwd);
+  return new Git({ start: (command) => OUTSIDE.start({ ...command, env }) }, cwd);
 }
 
 /**

@@ -2244,7 +2244,7 @@ class SessionChangesOperations:
 
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
-        - scope: What the files are compared with.
+        - scope: State that the files are compared with.
           - `branch`: the merge base with the branch that the session began from. A pull request of all work would contain these changes.
           - `uncommitted`: HEAD.
           - `turn`: the start of the turn `turnId` is compared with its end.

@@ -5869,7 +5869,7 @@ class Rewind(TypedDict):
 
 
 class RewindPreview(TypedDict):
-    """What a rewind would do to the workspace as it is now."""
+    """Effects that a rewind would have on the workspace as it is now."""
 
     deleted: AffectedFiles
     """Files that it would delete. `.git` is the repository that a rewound turn has created."""
@@ -5880,7 +5880,7 @@ class RewindPreview(TypedDict):
     commits: list[CommitSummary]
     """Commits that would no longer be checked out, newest first, at most `rewindPreviewCommits`."""
     deliveredCommits: list[GitObjectId]
-    """Those of `commits` that were pushed or delivered. They stay where they went."""
+    """Commits of `commits` that were pushed or delivered. They stay where they went."""
     branch: NotRequired[str]
     """Branch that would be checked out. Present if it is another one than now."""
 
