@@ -18,7 +18,8 @@ test("sessions of a tenant share a package cache, and of the gateway's home they
     "echo private > ~/note; mkdir $npm_config_cache; echo cached > $npm_config_cache/a; echo $npm_config_cache",
   );
   const show = `cat ~/note ~/.npmrc ~/.claude/.credentials.json ${cache}/a; git config --global --list`;
-  expect(await Promise.all([second.run(show), other.run(show)])).toEqual(["cached\nuser.name=Ada", "user.name=Ada"]);
+  const author = "user.name=Ada\nuser.email=agent@diminuendo.invalid";
+  expect(await Promise.all([second.run(show), other.run(show)])).toEqual([`cached\n${author}`, author]);
 });
 
 test("a session from before sandboxes keeps its conversation and the developer's sign-in, and its former copy is deleted", async () => {
