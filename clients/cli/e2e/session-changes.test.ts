@@ -1,0 +1,32 @@
+import { execFile } from "node:child_process";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { expect, onTestFinished, test } from "vitest";
+import { gatewayOfTest } from "../../testing/new-tenants.ts";
+import { CommandProcess } from "../testing/command-process.ts";
+
+test("the work of an agent is reviewed, committed and merged into a folder", async () => {
+  const { url } = await gatewayOfTest();
+  const run = (...args: string[]) => new CommandProcess([...args, "--url", url]).result;
+  const folder = await mkdtemp(join(tmpdir(), "changes-"));
+  onTestFinished(() => rm(folder, { recursive: true, force: true }));
+  const sh = async (script: string) => (await promisify(execFile)("sh", ["-ec", script], { cwd: folder })).stdout;
+  await sh("git init -qb main; git -c user.name=Ada -c user.email=ada@example.com commit -q --allow-empty -m First");
+  const repository = (await run("repositories", "add", folder)).output.trim();
+  const id = (await run("sessions", "create", "--agent", "coding-agent", "--mode", "auto", "--source", repository)).output.trim();
+  expect(await run("run", "Write a greeting", "--session", id)).toMatchObject({ code: 0 });
+
+  const [listed, patch, early] = await Promise.all([
+    run("sessions", "changes", id),
+    run("sessions", "changes", id, "--patch"),
+    run("sessions", "deliver", id),
+  ]);
+  expect(listed.output).toMatch(/^created +\+\d+ -0 +\S+ \(uncommitted\)\n\n1 file, /);
+  expect(patch.output).toMatch(/^diff --git /);
+  expect(early).toMatchObject({ code: 1, errors: expect.stringContaining("sessions commit") });
+  const { output: commit } = await run("sessions", "commit", id, "--message", "Greet");
+  expect(await run("sessions", "deliver", id, "--how", "merge")).toMatchObject({ code: 0, errors: expect.stringContaining("Merged") });
+  expect(await sh("git status --porcelain; git rev-parse main")).toBe(commit);
+});
