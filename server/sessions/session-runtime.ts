@@ -52,7 +52,7 @@ export interface SessionRuntimeOptions {
   /** Called when a turn starts. Returns a callback for its end, which is called with `ok`, `stopped` or an error code. */
   onTurn: (turnId: string) => (outcome: string) => void;
   driver: Pick<AgentDriverOptions, "agent" | "prepareWorkspace" | "pathOf" | "warn"> & {
-    files: Pick<FileVersions, "captureAll" | "captureOne" | "captureBaseline" | "restore" | "unrecordedPaths">;
+    files: Pick<FileVersions, "captureAll" | "captureOne" | "captureBaseline" | "hasRunTurns" | "restore" | "unrecordedPaths">;
   };
   /** See `Checkpoints`. */
   checkpoints: Pick<EffectRunnerOptions, "beforeTurn"> & { afterTurn(stop: AbortSignal): Promise<void>; stop(): Promise<void> };
@@ -332,8 +332,14 @@ export class SessionRuntime {
    * Records that another program than the agent has placed, changed or removed files in a folder of the workspace (`""` for the whole), so
    * that no turn reports them as its own changes.
    */
-  filesPlaced(folder: string, stop?: AbortSignal): Promise<void> {
-    return this.#options.driver.files.captureBaseline(folder, stop);
+  filesPlaced(folder: string): Promise<void> {
+    return this.#options.driver.files.captureBaseline(folder);
+  }
+
+  /** Records that a clone has filled the workspace. Before the first turn, the start of the agent reads all files anyway. */
+  async cloned(stop: AbortSignal): Promise<void> {
+    const { files } = this.#options.driver;
+    if (files.hasRunTurns) await files.captureBaseline("", stop);
   }
 
   /** Restores files of the workspace. See `FileVersions`. */

@@ -96,6 +96,11 @@ export class FileVersions {
     if (isNew) this.#known = new Map();
   }
 
+  /** Whether `prepareForAgent` no longer records the content of files. */
+  get hasRunTurns(): boolean {
+    return this.#hasRunTurns;
+  }
+
   /** Records the start of a turn. Files from before it are not its own. */
   noteTurnStart(): void {
     this.#turnStartedAt = fileSystemTime(this.#storage.layout.session(this.#sessionId));

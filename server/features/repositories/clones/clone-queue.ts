@@ -105,12 +105,11 @@ export class CloneQueue {
         report({ state: "cloning", progress }).catch(warn("reporting the progress of a clone failed"));
       });
       await git.checkpoints.take(tenantId, session, signal).catch(warn("the first checkpoint of a clone failed"));
+      await session.cloned(signal).catch(warn("storing the first versions of files failed"));
       if (signal.aborted) return CANCELLED;
       await report({ state: "ready", ref, ...(notes.length > 0 && { message: safeMessage(notes.join(" ")) }) });
       const used = [layout.uncommitted(sessionId), layout.pendingSetup(sessionId)];
       await Promise.all(used.map((path) => removeTree(path))).catch(warn("removing the inputs of a clone failed"));
-      // Now, so that the first turn does not have to wait for it.
-      await session.filesPlaced("", signal).catch(warn("storing the first versions of files failed"));
       return null;
     } catch (error) {
       // A session that is deleted has no state, and one that the gateway interrupts continues after its restart.
