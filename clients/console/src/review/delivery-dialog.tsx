@@ -47,13 +47,17 @@ export function DeliveryDialog({ session, how, reviewed, onCommit, onClose }: De
       setOutcome(await replacement.send(request));
     } catch (error) {
       // Other conflicts are with uncommitted files of the folder, which the agent cannot resolve.
-      setHasConflicts(error instanceof GatewayError && error.code === "CONFLICT" && error.details.some(({ path }) => path === "/commit"));
+      setHasConflicts(
+        error instanceof GatewayError && error.code === "CONFLICT" && error.details.some(({ path }) => path.endsWith("/commit")),
+      );
       throw withDetails(error);
     }
   };
-  const askToMerge = () => {
+  const askToMerge = async () => {
+    // The folder may have another branch checked out than when the session began.
+    const { body } = await rest.repositories.read({ repositoryId: session.source?.repositoryId ?? "" });
     onClose();
-    askAgent(sessionId, text.mergePrompt(origin?.ref ?? "HEAD"));
+    askAgent(sessionId, text.mergePrompt(body.defaultBranch ?? origin?.ref ?? "HEAD"));
   };
   return (
     <Dialog title={text.ways[how]} class="review-dialog" onClose={onClose}>
@@ -72,7 +76,7 @@ export function DeliveryDialog({ session, how, reviewed, onCommit, onClose }: De
           {outcome === null ? text.cancel : text.done}
         </button>
         {hasConflicts && how === "merge" && (
-          <button type="button" class="button" onClick={askToMerge}>
+          <button type="button" class="button" onClick={() => run(askToMerge)}>
             {text.askToMerge}
           </button>
         )}

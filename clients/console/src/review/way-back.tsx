@@ -4,7 +4,7 @@ import type { Changes, CommitReceipt, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
-import { attempt, showProblem } from "../page/problems.ts";
+import { attempt } from "../page/problems.ts";
 import { SIGN_IN } from "../page/root.ts";
 import { saveFile } from "../page/save-file.ts";
 import { reviewText as text } from "../texts/review.ts";
@@ -35,6 +35,7 @@ type Task =
 /** The next step for the changes of a session as a button, and the other ones in a menu. */
 export function WayBack({ session, view, shown, branch, onChange }: WayBackProps): JSX.Element {
   const [task, setTask] = useState<Task | null>(null);
+  const [isOutdated, setOutdated] = useState(false);
   const { id: sessionId, pullRequest } = session;
   const delivery = view.workspaceEvents
     .filter((event) => event.type === "commit.delivered")
@@ -48,7 +49,11 @@ export function WayBack({ session, view, shown, branch, onChange }: WayBackProps
   };
   const { next, others } = offeredWays({ ...situation, isDelivered: delivery !== undefined });
   const nameOf = (way: Way) => (way === "pullRequest" && pullRequest?.state === "open" ? text.updatePullRequest : text.ways[way]);
-  const begin = (way: Way) => (way === "patch" ? attempt(savePatch(session, shown)) : setTask({ way, reviewed: shown }));
+  const begin = (way: Way) => {
+    setOutdated(false);
+    if (way === "patch") attempt(savePatch(session, shown));
+    else setTask({ way, reviewed: shown });
+  };
   const close = () => setTask(null);
   const committed = ({ commit, tree, expectedTree }: CommitReceipt) => {
     announce(`${text.committed(text.you)} ${shortHash(commit)}`);
@@ -56,7 +61,7 @@ export function WayBack({ session, view, shown, branch, onChange }: WayBackProps
     onChange();
   };
   const outdated = () => {
-    showProblem(text.changedSinceReview);
+    setOutdated(true);
     close();
     onChange();
   };
@@ -86,6 +91,11 @@ export function WayBack({ session, view, shown, branch, onChange }: WayBackProps
           </Menu>
         )}
       </span>
+      {isOutdated && (
+        <p class="warning" role="alert">
+          {text.changedSinceReview}
+        </p>
+      )}
       {delivery !== undefined && next === undefined && pullRequest === undefined && task === null && (
         <DeliveryOutcome how={delivery.how} branch={delivery.branch} />
       )}
