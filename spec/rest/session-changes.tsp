@@ -270,4 +270,7 @@ interface SessionCommits {
 enum SessionChangeRules {
   /** Reading, committing or delivering the changes of a session whose workspace is no git repository fails with `INVALID_STATE`. */
   `REST-CHANGES-1`,
+
+  /** A commit that names another tree than that of the working files fails with `CONFLICT`. */
+  `REST-CHANGES-2`,
 }
