@@ -3,6 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { delimiter, isAbsolute, join } from "node:path";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { ASSISTANT, assistantFor } from "../../../agents/default-assistant.ts";
+import { PROVIDERS } from "../../../agents/sandbox/keys/providers.ts";
 import { VARIABLES } from "../../../core/config/variable-definitions.ts";
 import type { Env } from "../../../core/config/variables.ts";
 
@@ -11,7 +12,12 @@ const INHERITED = /^(ASSISTANT_|ANTHROPIC_|OPENAI_|AZURE_OPENAI_|OPENROUTER_|GEM
 
 /** Programs that are offered if they are on the `PATH`. Without `args`, a program needs its adapter, which npx installs if it is missing. */
 const PROGRAMS = [
-  { name: "claude", title: "Claude", adapter: "claude-agent-acp", passEnv: ["ANTHROPIC_API_KEY", "CLAUDE_CODE_OAUTH_TOKEN"] },
+  {
+    name: "claude",
+    title: "Claude",
+    adapter: "claude-agent-acp",
+    passEnv: ["ANTHROPIC_API_KEY", "ANTHROPIC_AUTH_TOKEN", "CLAUDE_CODE_OAUTH_TOKEN"],
+  },
   { name: "codex", title: "Codex", adapter: "codex-acp", passEnv: ["OPENAI_API_KEY"], keyMethod: "api-key" },
   { name: "gemini", title: "Gemini", args: ["--acp"], passEnv: ["GEMINI_API_KEY"] },
   { name: "opencode", title: "OpenCode", args: ["acp"], passEnv: ["ANTHROPIC_API_KEY", "OPENAI_API_KEY", "OPENROUTER_API_KEY"] },
@@ -35,8 +41,17 @@ export async function gatewayEnvironment(user: Env, dataDir: string): Promise<En
 /** The first one is the default. */
 function installedAgents(env: Env): (readonly [string, AgentConfig])[] {
   const found = PROGRAMS.flatMap(({ name, title, adapter, args = [], passEnv: keys, keyMethod }) => {
-    const passEnv = keys.filter((key) => env[key]);
-    const entry = { runtime: "acp" as const, title, passEnv, ...(keyMethod && passEnv.length > 0 ? { authMethod: keyMethod } : {}) };
+    // A key that is meant for another server must not go to the provider's default URL.
+    const urls = PROVIDERS.filter(({ keyVariables }) => keyVariables.some((key) => keys.includes(key))).flatMap(
+      ({ urlVariables }) => urlVariables,
+    );
+    const passEnv = [...keys, ...urls].filter((variable) => env[variable]);
+    const entry = {
+      runtime: "acp" as const,
+      title,
+      passEnv,
+      ...(keyMethod && keys.some((key) => env[key]) ? { authMethod: keyMethod } : {}),
+    };
     const command = onPath(adapter ?? name, env);
     if (command !== null) return [{ name, entry: { ...entry, command, args } }];
     if (adapter === undefined || onPath(name, env) === null) return [];
