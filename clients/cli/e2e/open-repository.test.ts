@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
+import { userDataFolder } from "../local-gateway.ts";
 
 const COMMAND = fileURLToPath(new URL("../diminuendo.js", import.meta.url));
 const run = promisify(execFile);
@@ -19,7 +20,9 @@ test.runIf(process.platform === "linux")(
     await writeFile(join(bin, "browser"), '#!/bin/sh\necho "$1" >> ~/opened\n', { mode: 0o755 });
     await run("git", ["init", "-q", project]);
     const PATH = `${bin}:${dirname(process.execPath)}:/usr/bin:/bin`;
+    const provider = { GEMINI_API_KEY: "made-up", GOOGLE_GEMINI_BASE_URL: "http://127.0.0.1:1" };
     const env = {
+      ...provider,
       PATH,
       HOME: home,
       COMMAND,
@@ -39,6 +42,8 @@ test.runIf(process.platform === "linux")(
 
     expect(outputs.filter((output) => output.includes("Started a gateway"))).toHaveLength(1);
     expect(await diminuendo("agents")).toContain("gemini");
+    const agents = JSON.parse(await readFile(join(userDataFolder(env), "found-agents.json"), "utf8"));
+    expect(agents.gemini.passEnv).toEqual(Object.keys(provider));
     expect((await readdir(project)).sort()).toEqual([".git", "src"]);
     await expect(diminuendo()).rejects.toMatchObject({ code: 2 });
     expect(await diminuendo("restart")).toContain("has restarted");

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Changes } from "../../../generated/gateway/types.ts";
+import { formOf, skillText, uploadSkill } from "../../features/skills/testing/skill-uploads.ts";
 import { createRepository, git, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { openProject } from "./testing/in-place.ts";
@@ -12,10 +13,13 @@ test("an agent in a user's project commits, but cannot change hooks or configura
   await git(project, "worktree", "add", "-q", "../linked");
   const head = await git(project, "rev-parse", "HEAD");
   const gateway = await startTestGateway({ catalogue: shellAgents(), env: { SANDBOX: "required", SANDBOX_HOSTS: "none" } });
+  const skill = await uploadSkill(gateway, formOf({ "SKILL.md": skillText("review") }));
+  expect((await gateway.request("POST", `/api/v1/skills/${skill.body.id}/enable`, { body: {} })).status).toBe(200);
   const { sessionId, run } = await openProject(await OfficialClient.connect(gateway.url), project);
   const client = await gateway.connect();
   await client.join(sessionId);
 
+  expect(await run(`find ${gateway.dataDir}/sessions/${sessionId}/workspace -name SKILL.md -exec cat {} +`)).toContain("Knows review.");
   const paths = "config hooks/pre-commit modules/libs/one/config modules/libs/one/hooks/pre-commit worktrees/linked/commondir description";
   const attempts = `for path in ${paths}; do touch .git/$path && echo $path; done; mv .git moved && echo moved; rm .git/config && echo removed`;
   expect(await run(`(${attempts}; ls ../linked) 2>/dev/null`)).toBe("description");

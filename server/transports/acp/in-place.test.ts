@@ -52,7 +52,8 @@ test("turns, skills, a fork, a rewind and a deletion keep the user's work and le
   sh(project, "echo staged >> a; git add a; echo secret > .env; echo mine > mine");
   const repository = sh(project, `find .git ${CHECKSUMS}`);
   const gateway = await startTestGateway({ catalogue: shellAgents() });
-  expect((await uploadSkill(gateway, formOf({ "SKILL.md": skillText("review") }))).status).toBe(201);
+  const skill = await uploadSkill(gateway, formOf({ "SKILL.md": skillText("review") }));
+  expect((await gateway.request("POST", `/api/v1/skills/${skill.body.id}/enable`, { body: {} })).status).toBe(200);
   const { sessionId, run } = await openProject(await OfficialClient.connect(gateway.url), project);
   const client = await gateway.connect();
   await client.join(sessionId);
