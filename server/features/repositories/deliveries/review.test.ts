@@ -109,7 +109,7 @@ test("a commit has the reviewed files, runs hooks, and leaves the other files as
 
 test("without a sandbox, a commit runs nothing that an agent without commands may have written", async () => {
   const catalogue = new AgentCatalogue({
-    writer: { runtime: "model", api: "anthropic", url: (await GitServer.start()).url, model: "none", tools: ["files"] },
+    writer: { runtime: "ensemble", api: "anthropic", url: (await GitServer.start()).url, model: "none", tools: ["files"] },
   });
   const gateway = await startTestGateway({ catalogue });
   const id = await (await gateway.connect()).createSession("writer");
