@@ -64,7 +64,7 @@ test.for([
   ["a branch without commits", "git init -qb main; echo x > x"],
   ["a detached HEAD", `${FIRST}; git checkout -q --detach`],
   ["a split index", `${FIRST}; git update-index --split-index; echo x > x; git add x`],
-])("a checkpoint holds %s", async ([, script]) => {
+])("a checkpoint holds %s", async ([, script = ""]) => {
   const { sh, take, restore } = await repository(script);
   const before = sh(STATE);
   const checkpoint = await take();

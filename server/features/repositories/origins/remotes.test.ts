@@ -40,7 +40,6 @@ async function prepared(kind: Origin["kind"], location: string, maxBytes = 2 ** 
       list: async () => [origin],
       token: async () => TOKEN,
       reportRejection: () => undefined,
-      defaultBranchAtGithub: async () => "main",
     },
     branches: { add: async () => undefined },
     refresh: (given) => mirrors.refresh(given),
