@@ -219,6 +219,9 @@ enum RepositoryRules {
   /** Registering a URL with a password, or one for SSH, fails with `INVALID_MESSAGE` and stores nothing. */
   `REST-REPOSITORY-1`,
 
+  /** A registered repository can be read, changed and deleted. Registering its location again fails with `CONFLICT`. */
+  `REST-REPOSITORY-2`,
+
   /** Creating a session fails with `NOT_FOUND` if its `source` is not registered, and with `INVALID_MESSAGE` if it also has a `repository`. */
   `REST-SOURCE-1`,
 }
