@@ -14,7 +14,7 @@ import { useMirroring } from "./use-mirroring.ts";
 
 export { sourceOfTask } from "./source-choice.ts";
 
-const GithubDialog = later(async () => (await import("../projects/repository-dialog.tsx")).RepositoryDialog, true);
+const GithubDialog = later(async () => (await import("./github-dialog.tsx")).GithubDialog, true);
 const RegistrationDialog = later(async () => (await import("./registration-dialog.tsx")).RegistrationDialog, true);
 
 /** The repository and the branch that a new task begins with. @param onIssue called with the text of a chosen issue at GitHub */

@@ -17,14 +17,14 @@ const BRANCHES = 100;
 /** Time without another key after which the search begins, in ms. */
 const PAUSE_MS = 200;
 
-interface RepositoryDialogProps {
+interface GithubDialogProps {
   /** Called with the text of an issue that the task is about. */
   readonly onIssue: (prompt: string) => void;
   readonly onClose: () => void;
 }
 
-/** Chooses the repository that a new task begins with, and optionally an issue. */
-export function RepositoryDialog({ onIssue, onClose }: RepositoryDialogProps): JSX.Element {
+/** Chooses the repository of the GitHub integration that a new task begins with, and optionally an issue. */
+export function GithubDialog({ onIssue, onClose }: GithubDialogProps): JSX.Element {
   const [search, setSearch] = useState("");
   const [picked, setPicked] = useState<GithubRepository | null>(null);
   if (picked !== null) return <Details repository={picked} onIssue={onIssue} onBack={() => setPicked(null)} onClose={onClose} />;
@@ -85,7 +85,7 @@ function Repositories({ search, onChoose }: { search: string; onChoose: (reposit
   );
 }
 
-interface DetailsProps extends RepositoryDialogProps {
+interface DetailsProps extends GithubDialogProps {
   readonly repository: GithubRepository;
   readonly onBack: () => void;
 }
