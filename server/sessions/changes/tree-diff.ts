@@ -22,7 +22,7 @@ export interface TreeChange {
   readonly after: TreeFile | null;
 }
 
-export const LINK = "120000";
+const LINK = "120000";
 export const SUBMODULE = "160000";
 const MODES: Readonly<Record<string, ChangedFile["mode"]>> = { "100755": "executable", [LINK]: "link", [SUBMODULE]: "submodule" };
 
