@@ -26,6 +26,18 @@ export function excludeFiles(workspace: string, paths: readonly string[]): Promi
   });
 }
 
+/** Adds the rules of some files, with lower precedence than the present ones. No-op if the workspace is no repository. */
+export function prependExclusions(workspace: string, files: readonly Buffer[]): Promise<void> {
+  const lines = files.flatMap((file) =>
+    file
+      .toString("latin1")
+      .replace(/^\xef\xbb\xbf/, "")
+      .split(/\r?\n/),
+  );
+  const rules = lines.filter((line) => line !== "" && !line.startsWith("#"));
+  return changeExclusions(workspace, (text) => (rules.length === 0 ? text : withLines("", rules) + text));
+}
+
 /** @param change receives and returns one character for each byte, which keeps other lines in any encoding */
 async function changeExclusions(workspace: string, change: (text: string) => string): Promise<void> {
   if (!(await statWorkspaceEntry(workspace, ".git"))?.isDirectory()) return;

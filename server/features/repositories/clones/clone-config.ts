@@ -84,7 +84,8 @@ export async function addSections(root: string, sections: Readonly<Record<string
   await writeWorkspaceFile(root, ".git/config", (await readConfig(root)) + lines.join(""));
 }
 
-async function readConfig(root: string): Promise<string> {
+/** Returns the configuration of a repository as text. */
+export async function readConfig(root: string): Promise<string> {
   return (await readInside(root, ".git/config", LIMITS.fileBytes))?.toString() ?? "";
 }
 

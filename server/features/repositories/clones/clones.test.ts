@@ -30,6 +30,19 @@ test("a session gets a branch and the uncommitted files of a folder, which stays
   expect(await shell(id, script)).toBe(`Newer\n${branch}\nstaged\nGrace "G" Hopper`);
 });
 
+test("a clone ignores what its folder ignores, and has the folder's tracked hooks", async () => {
+  const { gateway, open } = await startClones();
+  const folder = await createRepository({ "my hooks/pre-commit": "" });
+  await writeFile(join(folder, "../ignore"), "*.swp\r\n*.local");
+  await writeFile(join(folder, ".git/info/exclude"), "!kept.local\nnotes/\n");
+  await git(folder, "config", "core.excludesFile", join(folder, "../ignore"));
+  await git(folder, "config", "core.hooksPath", join(folder, "my hooks"));
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
+  const { workspace } = await open({ source: { repositoryId } });
+  expect(await git(workspace, "check-ignore", "a.swp", "a.local", "kept.local", "notes/a", "a")).toBe("a.swp\na.local\nnotes/a");
+  expect(await git(workspace, "config", "core.hooksPath")).toBe("my hooks");
+});
+
 test("a source that cannot be used is rejected, and that of a project is the default", async () => {
   const { gateway, open } = await startClones();
   const folder = await createRepository();

@@ -18,6 +18,7 @@ import { clone, dissociate, moveClone } from "./clone.ts";
 import { type Author, borrowObjects, borrows, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
 import type { ClonePlace } from "./clone-place.ts";
 import { copyFiles } from "./copy-files.ts";
+import { copyHooksPath, copyIgnoreRules } from "./folder-rules.ts";
 import { addLargeFiles } from "./large-files.ts";
 import { planSetup } from "./setup-record.ts";
 import { UNKNOWN_REF } from "./source-finder.ts";
@@ -95,8 +96,10 @@ export class WorkspaceFiller {
           if (!isRestored) notes.push(...(await this.#clone(place, session, { mirror: base.mirror, ref }, mirror !== null)));
           else if (mirror !== null && (await borrows(root))) await writeRefs(root, mirror, await refsOf(mirror, limited), ref);
           await writeConfig(root, settings);
+          if (folder !== null && !isRestored && this.#options.isDevelopment) await copyIgnoreRules(folder, root);
           notes.push(...hidden.removeFrom([...(await addLargeFiles(place)), ...(await addSubmodules(place, author))]));
           if (folder !== null) notes.push(...(await copyFiles(folder, origin?.copyFiles ?? [], root, limited)));
+          if (folder !== null) await copyHooksPath(folder, root);
         });
         if (isRestored) return;
         // Nothing may change the folder between its check and its move.

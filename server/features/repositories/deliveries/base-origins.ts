@@ -2,7 +2,7 @@ import { projectOf } from "../../../files/workspace/project-folder.ts";
 import type { BaseOrigins } from "../../../sessions/changes/branch-bases.ts";
 import type { Mirrors } from "../origins/mirrors.ts";
 import type { Origins } from "../origins/origins.ts";
-import { folderHooksPath } from "./user-git.ts";
+import { folderHooksPath } from "../origins/user-git.ts";
 
 /** Gives reviews access to the origins of sessions. */
 export function baseOrigins(origins: Pick<Origins, "ofSession">, mirrors: Pick<Mirrors, "refresh">): BaseOrigins {

@@ -7,9 +7,9 @@ import { expectCloned, reportingGitErrors } from "../../../sessions/changes/comp
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
 import type { Origins } from "../origins/origins.ts";
+import { type Author, folderAuthor } from "../origins/user-git.ts";
 import { Committer } from "./committer.ts";
 import { Deliveries } from "./deliveries.ts";
-import { type Author, folderAuthor } from "./user-git.ts";
 
 /** REST operations that commit the files of a session, and bring its work into a folder. */
 export class CommitsOperations implements rest.SessionCommitsOperations<SessionCall> {

@@ -9,8 +9,8 @@ import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
 import type { Checkpoint, CheckpointStore } from "../../../sessions/git/checkpoints.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionParts } from "../../../sessions/session-parts.ts";
+import type { Author } from "../origins/user-git.ts";
 import { overlayTree } from "./overlay-tree.ts";
-import type { Author } from "./user-git.ts";
 import { commitInWorkspace, type PlannedCommit } from "./workspace-commit.ts";
 
 type Parts = Pick<SessionParts, "git" | "catalogue" | "sandboxPolicy">;

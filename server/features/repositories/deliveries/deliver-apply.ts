@@ -4,12 +4,13 @@ import { joinRecords } from "../../../sessions/changes/git-text.ts";
 import { changedPaths, SUBMODULE, type TreeChange, type TreeFile } from "../../../sessions/changes/tree-diff.ts";
 import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import { configVariables, expectSuccess, type Git } from "../../../sessions/git/git.ts";
+import { NO_PROGRAMS } from "../origins/user-git.ts";
 import { FolderFiles } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { expectNoNewFilters } from "./new-filters.ts";
 import { overlayTree, setEntries } from "./overlay-tree.ts";
+import { type States, withSharedCommits } from "./shared-commits.ts";
 import { filesConflict, type Staging } from "./staging.ts";
-import { NO_PROGRAMS } from "./user-git.ts";
 
 /** A path that the session has changed. */
 interface Candidate extends Pick<TreeChange, "path" | "bytes" | "after"> {
@@ -23,11 +24,12 @@ const TEMPORARY_INDEX = ["core.splitIndex", "core.sparseCheckout", "core.ignoreS
 /**
  * Applies the work of a session to the working files of the folder, or changes nothing. The folder's index and objects stay unchanged.
  *
- * @param bases trees that the folder's files may stem from: those that were applied, newest first, and last that of the first checkpoint
+ * @param states its bases are those that the folder's files may stem from
  * @throws GatewayError CONFLICT
  */
-export async function deliverApply(staging: Staging, bases: readonly string[], target: string): Promise<void> {
+export async function deliverApply(staging: Staging, states: States): Promise<void> {
   const { bare, scratch } = staging;
+  const { bases, target } = await withSharedCommits(staging, states);
   const candidates = await candidatesOf(bare, bases, target);
   const submodules = candidates.filter(({ after, versions }) => [after, ...versions].some((file) => file?.mode === SUBMODULE));
   if (submodules.length > 0) {

@@ -5,11 +5,12 @@ import { decodePath, splitBytes } from "../../../sessions/changes/git-text.ts";
 import { mergeBase, resolveRevisions, treeOf } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import { configVariables, expectSuccess } from "../../../sessions/git/git.ts";
+import { NO_PROGRAMS } from "../origins/user-git.ts";
 import { FolderFiles } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
+import { mergeTree } from "./merge-tree.ts";
 import { expectNoNewFilters } from "./new-filters.ts";
 import { addObjects, filesConflict, newObjects, type Staging } from "./staging.ts";
-import { NO_PROGRAMS } from "./user-git.ts";
 
 /** Entries of `.git` that show an unfinished operation. */
 const OPERATIONS = {
@@ -64,15 +65,10 @@ async function merge({ bare }: Staging, sides: { branch: string; head: string; s
   if (base === null) {
     throw new GatewayError("INVALID_STATE", `The work has no commit in common with ${branch}. Apply it, or deliver it as a branch.`);
   }
-  const result = await bare.run(["merge-tree", "--write-tree", "-z", "--name-only", "--no-messages", head, commit]);
-  if (result.lines.some((line) => /^usage: |unknown rev --write-tree/.test(line))) {
-    throw new GatewayError("INVALID_STATE", "Merging requires git 2.38 or newer. Update it, or deliver the work as a branch.");
-  }
-  const [tree = "", ...conflicts] = splitBytes(result.output, "\0").map(decodePath);
-  if (result.exitCode === 1 && tree !== "") {
+  const { tree, isClean, conflicts } = await mergeTree(bare, head, commit);
+  if (!isClean) {
     throw filesConflict("/commit", conflicts, `The work conflicts with ${branch}`, `Ask the agent to fetch and merge origin/${branch}.`);
   }
-  expectSuccess(result);
   return bare.text(["commit-tree", "-p", head, "-p", commit, tree], { input: `Merge branch '${source}' into ${branch}\n` });
 }
 

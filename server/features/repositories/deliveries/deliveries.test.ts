@@ -94,6 +94,24 @@ test("apply adds to uncommitted files, can be repeated, and neither overwrites n
   expect(await fingerprint(join(folder, ".git"))).toEqual(before);
 });
 
+test("apply leaves out the commits that the agent has merged from the folder, also after it has dropped them", async () => {
+  const folder = await createRepository({ a: LINES, b: LINES });
+  await sh(folder, "sed -i s/5/draft/ b");
+  const { changes, deliver, rejected, work } = await startDeliveries(folder, { includeUncommitted: true });
+  await changes();
+  await sh(folder, "sed -i s/draft/five/ b; sed -i s/9/nine/ a; echo up > up; echo kept > kept; git add .; git commit -qm Up");
+  await work(`git checkout -q b; git pull -q --ff-only ${folder} main; sed -i s/1/one/ a b`);
+  await sh(folder, "sed -i s/nine/last/ a; git rm -q up; git commit -qam Later");
+  expect(await deliver("apply")).toEqual({ how: "apply" });
+  expect(await sh(folder, "ls | xargs; xargs < a; xargs < b")).toBe("a b kept\none 2 3 4 5 6 7 8 last\none 2 3 4 five 6 7 8 9");
+
+  await work("git reset -q --hard HEAD~; sed -i s/9/other/ a");
+  expect(await rejected("apply")).toEqual(["CONFLICT", "/body/commit a"]);
+  await work("git checkout -q a; echo new > new");
+  expect(await deliver("apply")).toEqual({ how: "apply" });
+  expect(await sh(folder, "git status --porcelain")).toBe("?? new");
+});
+
 test("the first commit of an empty repository is reviewed and merged", async () => {
   const folder = await createRepository();
   await sh(folder, "rm -rf .git README.md; git init -qb main");

@@ -8,11 +8,11 @@ import { isSessionCommit, resolveRevisions } from "../../../sessions/changes/sto
 import type { CheckpointStore, Checkpoints } from "../../../sessions/git/checkpoints.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import type { SessionRuntime } from "../../../sessions/session-runtime.ts";
+import type { Author } from "../origins/user-git.ts";
 import { deliverApply } from "./deliver-apply.ts";
 import { deliverBranch } from "./deliver-branch.ts";
 import { deliverMerge } from "./deliver-merge.ts";
 import { type Staging, withStaging } from "./staging.ts";
-import type { Author } from "./user-git.ts";
 
 /** The folder that gets the work of a session. */
 export interface Destination {
@@ -51,7 +51,8 @@ export class Deliveries {
     }
     const run = async (staging: Staging): Promise<DeliveryReceipt> => {
       if (how === "merge") return { how, ...(await deliverMerge(staging, branch, commit)) };
-      if (how === "apply") return deliverApply(staging, await this.#basesOf(session, store), commit).then(() => ({ how }));
+      if (how === "apply")
+        return deliverApply(staging, { bases: await this.#basesOf(session, store), target: commit }).then(() => ({ how }));
       return deliverBranch(staging, branch, commit, replaces).then(() => ({ how, branch, commit }));
     };
     const { layout } = this.#storage;
@@ -67,17 +68,17 @@ export class Deliveries {
     });
   }
 
-  /** See `deliverApply`. */
+  /** See `States`. */
   async #basesOf(session: SessionRuntime, { git }: CheckpointStore): Promise<string[]> {
     const [first, applied] = await Promise.all([this.#history.first(session), this.#history.delivered(session, "apply")]);
     const commits = [...[...new Set(applied)].slice(0, MAX_APPLIED), first];
-    const trees = await resolveRevisions(
+    const found = await resolveRevisions(
       git,
-      commits.map((commit) => `${commit}^{tree}`),
+      commits.map((commit) => `${commit}^{commit}`),
     );
-    if (first === null || trees.at(-1) === null) {
+    if (first === null || found.at(-1) === null) {
       throw new GatewayError("INVALID_STATE", "The first checkpoint of the session is missing. Commit the work, and merge it instead.");
     }
-    return trees.filter((tree) => tree !== null);
+    return found.filter((commit) => commit !== null);
   }
 }
