@@ -14,6 +14,8 @@ interface Gateway {
 }
 
 const TOKEN_CODES: readonly string[] = ["AUTH_FAILED", "AUTH_TIMEOUT"];
+/** Fields under which a rejected delivery lists its files. */
+const FILE_LISTS: readonly string[] = ["/body/how", "/body/commit"];
 /** Errors of the system after which no connection was made, and nothing was sent. */
 const UNSENT_CODES: readonly string[] = ["ECONNREFUSED", "ENOTFOUND", "EAI_AGAIN", "EHOSTUNREACH", "ENETUNREACH"];
 
@@ -55,7 +57,8 @@ export function unreachable(url: string): UnreachableError {
 /** Formats an error for the user. */
 export function reasonOf(error: unknown): string {
   if (!(error instanceof GatewayError)) return error instanceof Error ? harmless(error.message) : String(error);
-  const details = (error.details ?? []).map(({ path, message }) => `\n  ${harmless(`${path} ${message}`)}`);
+  const isFile = (path: string) => error.code === "CONFLICT" && FILE_LISTS.includes(path);
+  const details = (error.details ?? []).map(({ path, message }) => `\n  ${harmless(isFile(path) ? message : `${path} ${message}`)}`);
   return `${harmless(error.message)} (${error.code})${details.join("")}`;
 }
 

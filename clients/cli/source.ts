@@ -2,6 +2,8 @@ import { realpath } from "node:fs/promises";
 import type { Repository, RestClient, SourceReference } from "#sdk";
 import { UsageError } from "./arguments.ts";
 import { collect } from "./collect.ts";
+import { CommandError } from "./command.ts";
+import { workingTreeOf } from "./local-gateway.ts";
 
 /** Values of `SOURCE_OPTIONS`. */
 export interface SourceValues {
@@ -33,9 +35,21 @@ export async function readSource(rest: RestClient, values: SourceValues): Promis
   throw new UsageError(`--source: ${text} is not a registered repository. List them with: diminuendo repositories list`);
 }
 
+/** Returns the ID of the repository that an argument names by its ID, name or location. @throws UsageError */
+export async function findRepository(rest: RestClient, text: string): Promise<string> {
+  const [found, other] = await named(await collect(rest.repositories.list()), text);
+  if (other !== undefined) throw new UsageError(`Several repositories are named ${text}. Give the ID.`);
+  if (found === undefined) throw new CommandError(`${text} is not a registered repository. List them with: diminuendo repositories list`);
+  return found.id;
+}
+
 async function named(all: readonly Repository[], text: string): Promise<Repository[]> {
   const found = all.filter(({ id, name, location }) => [name, location].includes(text) || id === text.toLowerCase());
   if (found.length > 0) return found;
   const folder = await realpath(text).catch(() => null);
-  return all.filter(({ location }) => location === folder);
+  if (folder === null) return [];
+  // A mistyped name must not select the repository around it only because a subfolder has that name.
+  const top = /^\.\.?$|[/\\]/.test(text) ? workingTreeOf(folder) : null;
+  const exact = all.filter(({ location }) => location === folder);
+  return exact.length > 0 ? exact : all.filter(({ location }) => location === top);
 }

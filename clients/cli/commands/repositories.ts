@@ -5,6 +5,7 @@ import { collect } from "../collect.ts";
 import { command } from "../command.ts";
 import { listing, type Result } from "../output.ts";
 import { COMMON } from "../shared-options.ts";
+import { findRepository } from "../source.ts";
 import { oneLine } from "../style.ts";
 
 const TEXT_LENGTH = 500;
@@ -18,6 +19,7 @@ const SERVICES: Readonly<Record<string, NewRepository["kind"]>> = {
 /** The beginning of a URL, or of an address for SSH. */
 const REMOTE = /^([a-z][a-z+]+:\/\/|[\w.-]+@[\w.-]+:)/i;
 
+const REPOSITORY = { name: "REPOSITORY" } as const;
 const SETTINGS = {
   name: { type: "string", value: "NAME", about: "display name (default: the last part of the location)" },
   credential: { type: "string", value: "NAME", about: "credential with a token for the server, or with USER:PASSWORD" },
@@ -73,10 +75,11 @@ export const COMMANDS = [
   command({
     name: "repositories show",
     about: "show a repository, and the state of its mirror",
-    example: "diminuendo repositories show $ID",
-    arguments: [{ name: "ID" }],
+    example: "diminuendo repositories show website",
+    arguments: [REPOSITORY],
     options: COMMON,
-    async run({ args: [repositoryId], rest }) {
+    async run({ args: [given], rest }) {
+      const repositoryId = await findRepository(rest, given);
       return details((await rest.repositories.read({ repositoryId })).body);
     },
   }),
@@ -84,10 +87,11 @@ export const COMMANDS = [
     name: "repositories update",
     about: "change a repository",
     details: "An empty value removes the credential, the command or the patterns.",
-    example: 'diminuendo repositories update $ID --setup "npm ci"',
-    arguments: [{ name: "ID" }],
+    example: 'diminuendo repositories update . --setup "npm ci"',
+    arguments: [REPOSITORY],
     options: { ...SETTINGS, ...COMMON },
-    async run({ args: [repositoryId], options: { name, credential, setup, copy }, rest }) {
+    async run({ args: [given], options: { name, credential, setup, copy }, rest }) {
+      const repositoryId = await findRepository(rest, given);
       const patterns = copy.filter((pattern) => pattern !== "");
       const body = {
         ...(name !== undefined && { name }),
@@ -103,9 +107,10 @@ export const COMMANDS = [
     name: "repositories branches",
     about: "list the branches of a repository",
     example: "diminuendo repositories branches $ID",
-    arguments: [{ name: "ID" }],
+    arguments: [REPOSITORY],
     options: COMMON,
-    async run({ args: [repositoryId], rest }) {
+    async run({ args: [given], rest }) {
+      const repositoryId = await findRepository(rest, given);
       const found = await collect(rest.repositories.branches({ repositoryId }));
       return listing(found, ["COMMIT", "NAME"], ({ name, commit }) => [commit, line(name)], "The repository has no commits yet.");
     },
@@ -115,9 +120,10 @@ export const COMMANDS = [
     about: "remove a repository from the gateway; its folder or server stays as it is",
     details: "Its sessions keep their clones, but can no longer fetch, push or deliver.",
     example: "diminuendo repositories remove $ID",
-    arguments: [{ name: "ID" }],
+    arguments: [REPOSITORY],
     options: COMMON,
-    async run({ args: [repositoryId], rest }) {
+    async run({ args: [given], rest }) {
+      const repositoryId = await findRepository(rest, given);
       await rest.repositories.delete({ repositoryId });
       return { json: { id: repositoryId, deleted: true }, note: "Removed the repository." };
     },

@@ -4,6 +4,7 @@ import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
 import type { Session } from "#sdk";
 import { readSettings, SETTING_OPTIONS } from "../agent-settings.ts";
+import { UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import { isConfirmed } from "../confirmation.ts";
 import { EXIT } from "../exit-codes.ts";
@@ -58,6 +59,23 @@ export const COMMANDS = [
     },
   }),
   command({
+    name: "sessions fork",
+    about: "copy a session with its conversation and files, and print the new ID",
+    example: "diminuendo sessions fork $ID",
+    arguments: [SESSION],
+    options: {
+      name: { type: "string", value: "NAME", about: "name of the new session" },
+      seq: { type: "string", value: "NUMBER", about: "last event to copy, as in sessions export --json (default: the newest)" },
+      ...COMMON,
+    },
+    async run({ args: [sessionId], options: { name, seq }, rest }) {
+      if (seq !== undefined && !/^\d+$/.test(seq)) throw new UsageError("--seq must be a whole number.");
+      const body = { ...(name !== undefined && { name }), ...(seq !== undefined && { seq: Number(seq) }) };
+      const { body: session } = await rest.sessions.fork({ sessionId, body });
+      return { json: session, text: session.id };
+    },
+  }),
+  command({
     name: "sessions settings",
     about: "show or change the mode, model and options of a session",
     example: "diminuendo sessions settings $ID",
@@ -89,6 +107,7 @@ export const COMMANDS = [
       const facts = columns([
         ["Status", session.archived ? "archived" : session.status],
         ["Agent", session.agentType],
+        ...sourceRows(session),
         ["Created", `${session.createdAt} by ${harmless(session.createdBy)}${session.isPersonal ? " (personal)" : ""}`],
         ["Updated", session.updatedAt],
         ["Usage", `${inputTokens} tokens in, ${outputTokens} out${cost === null ? "" : `, ${cost.amount} ${cost.currency}`}`],
@@ -171,4 +190,14 @@ function table(sessions: readonly Session[], width = Number.POSITIVE_INFINITY): 
     ),
   );
   return columns([rowOf("ID", "STATUS", "UPDATED (UTC)", "AGENT", "NAME"), ...rows], width);
+}
+
+function sourceRows({ source }: Session): string[][] {
+  if (source === undefined || source === null) return [];
+  const { name, ref, branch, state, message } = source;
+  return [
+    ["Source", harmless(`${name}@${ref} (${state})`)],
+    ["Branch", harmless(branch)],
+    ...(message ? [["Problem", harmless(message)]] : []),
+  ];
 }

@@ -27,6 +27,15 @@ test("the work of an agent is reviewed, committed and merged into a folder", asy
   expect(patch.output).toMatch(/^diff --git /);
   expect(early).toMatchObject({ code: 1, errors: expect.stringContaining("sessions commit") });
   const { output: commit } = await run("sessions", "commit", id, "--message", "Greet");
+  await sh("echo mine > hello.mjs");
+  expect((await run("sessions", "deliver", id, "--how", "merge")).errors).toContain("(CONFLICT)\n  hello.mjs");
+  await sh("rm hello.mjs");
   expect(await run("sessions", "deliver", id, "--how", "merge")).toMatchObject({ code: 0, errors: expect.stringContaining("Merged") });
   expect(await sh("git status --porcelain; git rev-parse main")).toBe(commit);
+
+  await sh("mkdir below");
+  const [shown, forked] = await Promise.all([run("repositories", "show", join(folder, "below")), run("sessions", "fork", id)]);
+  expect(shown.output).toContain(repository);
+  expect(forked.output.trim()).not.toBe(id);
+  expect((await run("sessions", "show", forked.output.trim())).output).toMatch(/Branch +diminuendo\/.*Write a greeting/s);
 });
