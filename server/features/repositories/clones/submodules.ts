@@ -4,6 +4,7 @@ import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../
 import { isWithin, withFolder } from "../../../files/workspace/workspace-path.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { folderGit } from "../origins/folder-git.ts";
+import { urlAtServer } from "../origins/git-address.ts";
 import { type Author, addSections } from "./clone-config.ts";
 import { type ClonePlace, gitIn, isProxied } from "./clone-place.ts";
 import { copyObjects, recordsOf, textOrNull } from "./git-data.ts";
@@ -66,7 +67,8 @@ function pathOf(indexLine: string): string {
   return indexLine.slice(indexLine.indexOf("\t") + 1);
 }
 
-async function checkOut(outer: ClonePlace, { path, commit, url }: Submodule, author: Author): Promise<ClonePlace> {
+async function checkOut(outer: ClonePlace, { path, commit, url: named }: Submodule, author: Author): Promise<ClonePlace> {
+  const url = outer.url === null || named === null ? named : (urlAtServer(outer.url, named) ?? named);
   const folder = outer.folder === null ? null : await folderOf(outer.folder, path);
   if (folder === null && (url === null || !(await isProxied(outer, url)))) {
     throw new GitError("It is not on the server of the repository. The agent or the set-up command can run git submodule update.");

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { gitEnvironment, gitHostOf } from "./git-address.ts";
+import { gitEnvironment, gitHostOf, urlAtServer } from "./git-address.ts";
 
 const PROXY = "http://127.0.0.1:4000/git/key";
 
@@ -24,4 +24,25 @@ test.each([
   const environment = gitEnvironment(PROXY, "https://github.com/acme/website.git");
   const { stdout } = await promisify(execFile)("git", ["ls-remote", "--get-url", url], { env: { ...process.env, ...environment } });
   expect(stdout.trim()).toBe(expected);
+});
+
+test("a submodule is at the server of its repository in any form of URL, and no other server is", () => {
+  const at = (url: string) => urlAtServer("https://git.example:8443/acme/shop.git", url);
+  const own = [
+    "../lib.git",
+    "https://git.example:8443/acme/lib.git/",
+    "gitea@git.example:acme/lib.git",
+    "ssh://git@git.example:2222/acme/lib.git",
+  ];
+  expect(own.map(at)).toEqual(own.map(() => "https://git.example:8443/acme/lib.git"));
+  const other = [
+    "",
+    "/acme/lib",
+    "//other.example/lib",
+    "git@other.example:lib",
+    "https://git.example/lib",
+    "http://git.example:8443/lib",
+    "ext::sh",
+  ];
+  expect(other.map(at)).toEqual(other.map(() => null));
 });

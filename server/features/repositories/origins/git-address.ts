@@ -45,6 +45,20 @@ export function serverLocation(kind: Exclude<Origin["kind"], "folder">, given: s
   return `${url.origin}/${parts.join("/")}`;
 }
 
+/**
+ * Returns the URL of a submodule at the server of its repository; null if it is elsewhere. Pure.
+ *
+ * @param url as in `.gitmodules`: absolute, relative to the repository, or for SSH with any user and port
+ */
+export function urlAtServer(location: string, url: string): string | null {
+  const base = URL.parse(`${location}/`);
+  if (base === null || !/^https?:$/.test(base.protocol)) return null;
+  const [, sshHost, scpHost, sshPath] = SSH.exec(url) ?? [];
+  if (sshPath !== undefined) return (sshHost ?? scpHost)?.toLowerCase() === base.hostname ? `${base.origin}/${sshPath}` : null;
+  const resolved = /^\.\.?\//.test(url) ? URL.parse(url, base.href) : URL.parse(url);
+  return resolved?.host === base.host && resolved.protocol === base.protocol ? base.origin + resolved.pathname.replace(/\/$/, "") : null;
+}
+
 /** Whether two URLs lead to one repository. The known services ignore case. Pure. */
 export function isSameRepository({ kind, location }: Pick<Origin, "kind" | "location">, url: string): boolean {
   const [one, other] = [withoutEnding(location), withoutEnding(url)];

@@ -1,7 +1,15 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Changes, Job, NewRepository, Session, SessionPullRequest } from "../../../../generated/gateway/types.ts";
-import { commitFiles, createRepository, git, registerRepository, runShell, shellAgents } from "../../../test/fixtures/git-repository.ts";
+import {
+  commitFiles,
+  createRepository,
+  GitServer,
+  git,
+  registerRepository,
+  runShell,
+  shellAgents,
+} from "../../../test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { watchDelay } from "./pull-request-watch.ts";
@@ -114,6 +122,28 @@ test(
     expect(await propose({ commit: merged })).toMatchObject(conflict);
     expect(await propose({ commit: merged, replaces: one })).toMatchObject(conflict);
     await expectEqual(["one"], two);
+  },
+  TIME_LIMIT_MS,
+);
+
+test(
+  "a submodule with an SSH URL is cloned from the server, and a commit that only the session has of it is not pushed",
+  async () => {
+    const server = await GitServer.start();
+    const [location] = await Promise.all([server.add("acme/site"), server.add("acme/lib")]);
+    const [folder, published] = [await temporaryFolder(), await git(server.pathOf("acme/lib"), "rev-parse", "HEAD")];
+    await git(folder, "clone", "-q", server.pathOf("acme/site"), ".");
+    await git(folder, "clone", "-q", server.pathOf("acme/lib"), "a lib");
+    const url = `ssh://gitea@${new URL(location).host}/acme/lib.git`;
+    await commitFiles(folder, { ".gitmodules": `[submodule "lib"]\npath = a lib\nurl = ${url}\n` });
+    await git(folder, "push", "-q");
+    const { call, path, branch, commit } = await begin(null, { kind: "git", location });
+    const push = async (command: string) => call("POST", `${path}/push`, { commit: await commit(command) });
+    expect(await push(`cd 'a lib' && test -f README.md && ${add("one")} && cd .. && ${add("two")}`)).toMatchObject({
+      code: "INVALID_STATE",
+      detail: expect.stringContaining("The submodule a lib is at the commit"),
+    });
+    expect(await push(`git -C 'a lib' checkout -q ${published} && ${add("three")}`)).toMatchObject({ branch });
   },
   TIME_LIMIT_MS,
 );

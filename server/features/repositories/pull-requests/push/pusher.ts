@@ -14,6 +14,7 @@ import { folderRemote, folderRemoteUrl } from "./folder-remote.ts";
 import { type BranchSources, mayPushTo } from "./github-branch.ts";
 import { pushLfsContent } from "./lfs-push.ts";
 import { divergedBranch, type PushRemote, pushBranch, remoteBranches } from "./remote-branches.ts";
+import { checkSubmodules } from "./submodule-check.ts";
 
 /** Maximum duration of a push, in ms. */
 const PUSH_MS = 3 * LIMITS.cloneTimeout;
@@ -111,7 +112,7 @@ export class Pusher {
   /** Returns false if somebody else was faster, or the server does not permit the name. */
   async #create(attempt: Attempt, branch: string): Promise<boolean> {
     const { remote, commit, signal, session } = attempt;
-    await this.#pushLfs(attempt, branch);
+    await this.#prepare(attempt, branch);
     const isCreated = await pushBranch(remote, { commit, branch, lease: "" }, signal).catch((error: unknown) => {
       if (error instanceof GitError) return false;
       throw error;
@@ -124,16 +125,18 @@ export class Pusher {
     const { remote, commit, replaces, signal } = attempt;
     const previous = attempt.branches.get(branch);
     if (previous === commit) return { branch, previous };
-    await this.#pushLfs(attempt, branch);
+    await this.#prepare(attempt, branch);
     const lease = replaces !== undefined && replaces === previous ? { lease: replaces } : {};
     if (await pushBranch(remote, { commit, branch, ...lease }, signal)) return { branch, previous };
     throw divergedBranch(branch, (await remoteBranches(remote, signal)).get(branch));
   }
 
-  #pushLfs({ remote, store, commit, branches, session, origin, signal }: Attempt, branch: string): Promise<void> {
+  /** Makes sure that the server has what the commit refers to. */
+  async #prepare({ remote, store, commit, branches, session, origin, signal }: Attempt, branch: string): Promise<void> {
     const { layout } = this.#options;
     const folders = [resolve(layout.workspace(session.record.id)), ...(origin.kind === "folder" ? [origin.location] : [])];
     const scratch = resolve(layout.session(session.record.id), "lfs-push");
+    if (origin.kind !== "folder") await checkSubmodules(remote, { store, commit, branches, scratch, signal });
     return pushLfsContent(remote, { store, mirror: origin.mirror, commit, branch, branches, folders, scratch, signal });
   }
 }

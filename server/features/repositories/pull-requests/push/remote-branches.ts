@@ -41,7 +41,8 @@ export async function pushBranch(
   // The server's own words come first, because the message may be truncated. Lines with the URL would name the proxy.
   const reasons = lines.filter((line) => !/^(error: failed to push|hint: |To )/.test(line));
   const text = [...reasons.map((line) => line.replace(/^(remote|fatal|error):\s*/, "").trim()), summary].filter(Boolean).join(" ");
-  throw new GitError(safeMessage(`The branch ${branch} cannot be pushed: ${text}`));
+  const advice = text.includes("returned error: 403") ? "The token may lack write access. " : "";
+  throw new GitError(safeMessage(`The branch ${branch} cannot be pushed: ${advice}${text}`));
 }
 
 /** Returns the error for a branch whose commit `tip` would be lost. */
