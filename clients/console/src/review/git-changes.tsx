@@ -49,6 +49,7 @@ export function GitChanges({ session, view, withoutGit }: GitChangesProps): JSX.
     setWanted(chosen);
     setCount(PAGE);
   };
+  const base = session.pullRequest?.state === "open" ? session.pullRequest.base : originOf(session)?.ref;
   const isIdle = view.activeTurn === null && view.queue.length === 0;
   return (
     <div class="column changes">
@@ -65,7 +66,7 @@ export function GitChanges({ session, view, withoutGit }: GitChangesProps): JSX.
           value={scope}
           onChange={({ currentTarget }) => choose(currentTarget.value as Scope)}
         >
-          <option value="branch">{text.scopeBranch(originOf(session)?.ref)}</option>
+          <option value="branch">{text.scopeBranch(base)}</option>
           <option value="uncommitted">{text.scopeUncommitted}</option>
           <optgroup label={text.turns}>
             {view.turns.toReversed().map(({ id, start }) => (
