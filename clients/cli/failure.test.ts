@@ -28,3 +28,9 @@ test("a gateway that does not answer is named without its password, unless the r
   });
   expect(lost("ECONNRESET")).toEqual({ message: "Lost.", exitCode: EXIT.unreachable });
 });
+
+test("a branch with other commits names the option that replaces it", () => {
+  const details = [{ path: "/body/replaces", message: "must be abc to replace the branch" }];
+  const error = new GatewayError({ code: "CONFLICT", message: "Diverged.", details });
+  expect(failureOf(error, { url: "http://127.0.0.1", token: null }).message).toBe("Diverged. (CONFLICT)\nConfirm it with: --replaces abc");
+});

@@ -35,6 +35,11 @@ export function failureOf(error: unknown, gateway: Gateway): { message: string; 
     if (TOKEN_CODES.includes(error.code)) {
       return { message: `${message}\nSet DIMINUENDO_TOKEN to a valid token.`, exitCode: EXIT.unauthorized };
     }
+    const replaced = error.code === "CONFLICT" ? error.details?.find(({ path }) => path === "/body/replaces") : undefined;
+    if (replaced !== undefined) {
+      const option = replaced.message.replace(/^must be (\w+).*/, "--replaces $1");
+      return { message: harmless(`${error.message} (${error.code})\nConfirm it with: ${option}`), exitCode: EXIT.failed };
+    }
     if (error.code === "AGENT_NOT_FOUND") return { message: `${message}\nList the agents with: diminuendo agents`, exitCode: EXIT.failed };
     return { message, exitCode: error.code === "FORBIDDEN" ? EXIT.unauthorized : EXIT.failed };
   }

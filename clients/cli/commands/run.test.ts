@@ -63,3 +63,16 @@ test("a script's log has the limit that fails a turn once", async () => {
   connection.send(started(1, turn), { ...delta(2), ...limit }, { ...delta(3), ...error });
   expect(await command.result).toMatchObject({ errors: "! Too much.\nThe agent exited. (AGENT_FAILED)\n" });
 });
+
+test("a script's log has a failed set-up command, with its output", async () => {
+  const { command, connection, turn } = await accepted();
+  const event = (seq: number, fields: object) => ({ sessionId: SESSION_ID, seq, ts: 1, processId: TURN_ID, ...fields });
+  connection.send(
+    started(1, turn),
+    event(2, { type: "process.started", purpose: "setup", command: "make" }),
+    event(3, { type: "process.output", data: "No rule.\n" }),
+    event(4, { type: "process.exited", exitCode: 2 }),
+    stopped(5),
+  );
+  expect(await command.result).toMatchObject({ errors: "Set-up:\nNo rule.\n  The command failed: exit code 2\n" });
+});

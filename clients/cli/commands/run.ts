@@ -6,6 +6,7 @@ import { command } from "../command.ts";
 import { type LocalFile, localFile, uploadLocalFile } from "../local-file.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../new-session.ts";
 import { COMMON } from "../shared-options.ts";
+import { harmless } from "../style.ts";
 
 /** Time without a connection after which the command gives up, in ms. */
 const RECONNECT_TIMEOUT_MS = 60_000;
@@ -57,7 +58,10 @@ export const COMMANDS = [
           turn.play(prompt, attachments.length === 0 ? {} : { attachments }),
           unreachableFor(client, RECONNECT_TIMEOUT_MS, (text) => turn.report(text)),
         ]);
-        return { exitCode };
+        // A failed clone is the error of the turn. One that only lacks something would go unnoticed.
+        const isCloned = session.snapshot.session.source !== undefined && sessionId === undefined;
+        const source = isCloned ? (await rest.sessions.read({ sessionId: session.id })).body.source : undefined;
+        return { exitCode, ...(source?.state === "ready" && source.message !== undefined && { warning: harmless(source.message) }) };
       });
     },
   }),

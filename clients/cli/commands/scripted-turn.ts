@@ -22,6 +22,8 @@ const SIGNALS = ["SIGINT", "SIGTERM"] as const;
 /** Time in which a stopped turn has to end, in ms. */
 const STOP_TIMEOUT_MS = 5000;
 const TITLE_LENGTH = 200;
+/** Characters of a failed command's output that a script's log gets. */
+const OUTPUT_LENGTH = 2000;
 /** Events that are reported without a terminal, too. */
 const IMPORTANT: readonly string[] = ["agent.retrying", "mcp_server.failed", "sandbox.limit_exceeded"];
 
@@ -58,6 +60,7 @@ export class ScriptedTurn {
     process.stdout.removeAllListeners("error").on("error", (error) => {
       if (this.#exit === null) this.#stop(() => endAfter(error));
     });
+    this.#followProcesses();
     const turn = await this.#session.runTurn(prompt, { ...options, whenBusy: "queue" });
     this.#turn = turn;
     if (this.#exit !== null) void this.#cancel(turn, this.#exit);
@@ -84,6 +87,24 @@ export class ScriptedTurn {
     }
     this.#exit?.();
     return exitCodeOf(end);
+  }
+
+  /** Reports the set-up command, whose events belong to no turn. A script's log gets only its failure, with the end of its output. */
+  #followProcesses(): void {
+    const format = (event: Parameters<typeof formatEvent>[0]) => formatEvent(event, this.#view, this.#style);
+    let output = "";
+    this.#session.on("process.started", (event) => {
+      output = "";
+      this.report(format(event));
+    });
+    this.#session.on("process.output", (event) => {
+      output = (output + event.data).slice(-OUTPUT_LENGTH);
+      this.report(format(event));
+    });
+    this.#session.on("process.exited", (event) => {
+      if (process.stderr.isTTY) this.report(format(event));
+      else if (event.exitCode !== 0) process.stderr.write(`${harmless(`Set-up:\n${output}`.trimEnd())}\n${format(event)}\n`);
+    });
   }
 
   /** Stops the turn, and then ends the process. A second call ends it at once. */

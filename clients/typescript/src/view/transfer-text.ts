@@ -10,7 +10,7 @@ export function isOpen({ state }: Export | Import): boolean {
 /** Returns a text such as `1 session, 3 files` for one of the numbers of a report; an empty text if all are 0. */
 export function countsText(counts: readonly TransferCount[], outcome: "done" | "existing" | "failed"): string {
   const named = ({ kind, [outcome]: count }: TransferCount) =>
-    `${count.toLocaleString("en")} ${count === 1 ? kind.replace(/s$/, "") : kind}`;
+    `${count.toLocaleString("en")} ${count === 1 ? kind.replace(/ies$/, "y").replace(/s$/, "") : kind}`;
   return counts
     .filter((count) => count[outcome] > 0)
     .map(named)
