@@ -57,7 +57,7 @@ async function movedSubmodules(location: string, { store: { git }, commit, branc
   if (exitCode !== 0) return [];
   const settings = new Map([...output.toString().matchAll(/([^\n\0]*)\n([^\0]*)\0/g)].map(([, key = "", value = ""]) => [key, value]));
   const urls = new Map(
-    [...settings].flatMap(([key, path]) => (key.endsWith(".path") ? [[path, settings.get(key.replace(/path$/, "url"))]] : [])),
+    [...settings].flatMap(([key, path]) => (key.endsWith(".path") ? [[path, settings.get(key.replace(/path$/, "url"))] as const] : [])),
   );
   const tips = await resolveRevisions(git, [...branches.values()], signal);
   const input = [commit, ...tips.flatMap((tip) => (tip ? [`^${tip}`] : [])), ""].join("\n");
