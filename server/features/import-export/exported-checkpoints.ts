@@ -80,11 +80,11 @@ async function baseCommit(store: CheckpointStore, record: SessionRecord, current
   const base = baseOf(run.storage.layout, run.tenantId, record);
   const commitOf = async (git: Git, args: readonly string[]) => (await git.run(args)).output.toString().trim() || null;
   const resolve = (git: Git, ref: string) => commitOf(git, ["rev-parse", "--verify", "--quiet", `${ref}^{commit}`]);
-  const head = current === null ? null : (await store.read(current))?.head;
+  const { head, merging = [] } = (current === null ? null : await store.read(current)) ?? {};
   if (base !== null && head && existsSync(base.mirror)) {
     const mirror = Git.outside(base.mirror);
     const tip = (await resolve(mirror, `refs/heads/${base.ref}`)) ?? (await resolve(mirror, `refs/tags/${base.ref}`));
-    const common = tip === null ? null : await commitOf(store.git, ["merge-base", tip, head]);
+    const common = tip === null ? null : await commitOf(store.git, ["merge-base", tip, head, ...merging]);
     if (common !== null) return common;
   }
   return resolve(store.git, "refs/base");

@@ -61,7 +61,8 @@ async function unpack(record: SessionRecord, { ids, current, base }: ArchivedChe
   if (current === undefined) return;
   const checkpoint = await store.read(current);
   if (checkpoint === null) throw new GitError("The archive lacks its current checkpoint.");
-  for (const tree of new Set([checkpoint.tree, checkpoint.index])) await checkSize(store.git, tree, run);
+  for (const tree of new Set([checkpoint.tree, checkpoint.index, checkpoint.conflicts ?? checkpoint.index]))
+    await checkSize(store.git, tree, run);
   await git.checkpoints.restore(tenantId, record, current, signal);
   await adoptSessionBranch(git.sandboxes, tenantId, record, checkpoint.branch);
 }

@@ -4,7 +4,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { OBJECT_ID } from "../git/checkpoint.ts";
-import type { CheckpointStore } from "../git/checkpoints.ts";
+import type { Checkpoint, CheckpointStore } from "../git/checkpoints.ts";
 import { Git, GitError } from "../git/git.ts";
 import { baseOf } from "../git/session-base.ts";
 import type { SessionRecord } from "../session-record.ts";
@@ -74,10 +74,11 @@ export class BranchBases {
     return slow;
   }
 
-  /** Returns the base of a commit of the session, as the mirror is now. */
-  async find(tenantId: string, session: SessionRuntime, store: CheckpointStore, head: string | null): Promise<BranchBase> {
+  /** Returns the base of a checkpoint, as the mirror is now. An unfinished merge counts as committed. */
+  async find(tenantId: string, session: SessionRuntime, store: CheckpointStore, checkpoint: Checkpoint): Promise<BranchBase> {
+    const { head, merging = [] } = checkpoint;
     const base = baseOf(this.#options.layout, tenantId, session.record);
-    if (base === null || !existsSync(base.mirror)) return this.#start(session, store, head);
+    if (base === null || !existsSync(base.mirror)) return this.#start(session, store, checkpoint);
     const name = baseName(session.record, base.ref);
     const candidates = [`refs/heads/${name}`, `refs/tags/${name}`, ...(OBJECT_ID.test(name) ? [name] : []), "HEAD"];
     const tips = await resolveRevisions(
@@ -85,12 +86,12 @@ export class BranchBases {
       candidates.map((candidate) => `${candidate}^{commit}`),
     );
     const tip = tips.find((found) => found !== null) ?? null;
-    const commit = tip === null || head === null ? null : await mergeBase(store.git, tip, head);
+    const commit = tip === null || head === null ? null : await mergeBase(store.git, tip, head, ...merging);
     if (commit !== null) {
       if (tips.indexOf(tip) < candidates.length - 1) return { commit, tip };
       return { commit, tip, warning: `The branch ${name} no longer exists, so the files are compared with the default branch.` };
     }
-    const start = await this.#start(session, store, head);
+    const start = await this.#start(session, store, checkpoint);
     // The repository has always been empty.
     if (tip === null && start.commit === null) return start;
     const cause = tip === null ? `The branch ${name} no longer exists` : `The session has no commit in common with ${name}`;
@@ -98,13 +99,13 @@ export class BranchBases {
   }
 
   /** Returns the base that a fork or import has recorded, or else HEAD of the first checkpoint. */
-  async #start(session: SessionRuntime, store: CheckpointStore, head: string | null): Promise<BranchBase> {
+  async #start(session: SessionRuntime, store: CheckpointStore, { head, merging = [] }: Checkpoint): Promise<BranchBase> {
     let [tip = null] = await resolveRevisions(store.git, ["refs/base^{commit}"]);
     if (tip === null) {
       const first = await this.#options.history.first(session);
       tip = first === null ? head : ((await store.read(first))?.head ?? null);
     }
-    return { commit: tip === null || head === null ? tip : ((await mergeBase(store.git, tip, head)) ?? tip), tip };
+    return { commit: tip === null || head === null ? tip : ((await mergeBase(store.git, tip, head, ...merging)) ?? tip), tip };
   }
 }
 

@@ -62,13 +62,13 @@ export class ChangeTracker {
     tracked.isCounting = true;
     session.runningRequests++;
     try {
-      while (isWanted() && (tracked.counted?.tree !== tracked.newest.tree || tracked.counted.head !== tracked.newest.head)) {
+      while (isWanted() && (tracked.counted?.tree !== tracked.newest.tree || !hasSameParents(tracked.counted, tracked.newest))) {
         const { newest, counted } = tracked;
         const store = await git.checkpoints.storeOf(tenantId, session.record);
-        // Commits that the mirror lacks can only have arrived if HEAD has moved. A new session has just updated its mirror.
-        const mayHaveMerged = counted === null ? session.record.changes !== null : counted.head !== newest.head;
+        // Commits that the mirror lacks can only have arrived by a commit or a merge. A new session has just updated its mirror.
+        const mayHaveMerged = counted === null ? session.record.changes !== null : !hasSameParents(counted, newest);
         if (mayHaveMerged) await bases.refresh(tenantId, session.record);
-        const { commit } = await bases.find(tenantId, session, store, newest.head);
+        const { commit } = await bases.find(tenantId, session, store, newest);
         const files = await changedFiles(store.git, await treeOf(store.git, commit), newest.tree);
         // A review that has reported meanwhile has used a newer mirror.
         if (tracked.counted === counted) await this.report(tenantId, session, newest, totalsOf(files));
@@ -80,4 +80,8 @@ export class ChangeTracker {
       session.runningRequests--;
     }
   }
+}
+
+function hasSameParents(one: Checkpoint, other: Checkpoint): boolean {
+  return one.head === other.head && isDeepStrictEqual(one.merging, other.merging);
 }

@@ -39,7 +39,7 @@ export class Comparisons {
       bases.refresh(tenantId, session.record),
       this.#current(tenantId, session),
     ]);
-    const { commit, tip, warning } = await bases.find(tenantId, session, store, checkpoint.head);
+    const { commit, tip, warning } = await bases.find(tenantId, session, store, checkpoint);
     return { store, from: await treeOf(store.git, commit), checkpoint, since: tip, warnings: [...warnings, warning, outdated] };
   }
 

@@ -19,9 +19,9 @@ export async function treeOf(git: Git, commit: string | null): Promise<string> {
   return commit === null ? EMPTY_TREE : git.text(["rev-parse", "--verify", `${commit}^{tree}`]);
 }
 
-/** Returns null if the histories are unrelated. */
-export async function mergeBase(git: Git, one: string, other: string): Promise<string | null> {
-  const result = await git.run(["merge-base", one, other]);
+/** Returns the merge base of one commit and the merge of the others; null if the histories are unrelated. */
+export async function mergeBase(git: Git, one: string, ...others: readonly string[]): Promise<string | null> {
+  const result = await git.run(["merge-base", one, ...others]);
   if (result.exitCode === 1) return null;
   expectSuccess(result);
   return result.output.toString().trim();
@@ -38,7 +38,7 @@ export async function isSessionCommit({ git }: CheckpointStore, commit: string):
   if (found !== commit) return false;
   // The first parent of a checkpoint is the commit of its index. HEAD follows, if there is one.
   const checkpoints = await git.text(["for-each-ref", "--format=%(parent)", "refs/checkpoints/"]);
-  const heads = new Set(checkpoints.split("\n").flatMap((parents) => parents.split(" ").slice(1)));
+  const heads = new Set(checkpoints.split("\n").flatMap((parents) => parents.split(" ").slice(1, 2)));
   if (heads.has(commit)) return true;
   const input = [commit, ...[...heads].map((head) => `^${head}`), ""].join("\n");
   return (await git.text(["rev-list", "--max-count=1", "--stdin"], { input })) === "";

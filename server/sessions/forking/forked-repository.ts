@@ -1,7 +1,9 @@
+import { existsSync } from "node:fs";
 import { link, mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { SessionSource } from "../../../generated/gateway/types.ts";
 import type { Layout } from "../../core/storage/layout.ts";
+import { nullIfAbsent } from "../../core/util/missing-files.ts";
 import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, openInside } from "../../files/workspace/workspace-path.ts";
 import { adoptSessionBranch } from "../git/adopt-branch.ts";
@@ -15,7 +17,7 @@ import { earlierHead } from "./earlier-head.ts";
 import type { NewestCheckpoint } from "./forked-log.ts";
 
 /** Files with objects, below `objects`. Temporary ones have other names. */
-const OBJECT_FILE = /^([0-9a-f]{2}\/[0-9a-f]{38}|pack\/pack-[0-9a-f]{40}\.(pack|idx))$/;
+const OBJECT_FILE = /^([0-9a-f]{2}\/[0-9a-f]{38}|pack\/pack-[0-9a-f]{40}\.(pack|idx)|lfs\/[0-9a-f]{64})$/;
 
 /** Rules by which a clone ignores attachments and copied files, and the maximum size that is copied of them. */
 const [EXCLUDE, EXCLUDE_BYTES] = [".git/info/exclude", 1024 * 1024];
@@ -112,11 +114,17 @@ async function copyStore(from: CheckpointStore, to: CheckpointStore, checkpoints
   const wanted = new Set(["refs/base", ...checkpoints.map((id) => `refs/checkpoints/${id}`)]);
   // The refs come first, so that all of their objects are listed afterwards.
   const refs = (await from.git.text(["for-each-ref", "--format=%(refname) %(objectname)"])).split("\n");
-  const files = (await readdir(join(from.path, "objects"), { recursive: true })).filter((name) => OBJECT_FILE.test(name));
-  for (const name of files) {
-    await mkdir(join(to.path, "objects", name, ".."), { recursive: true });
-    await link(join(from.path, "objects", name), join(to.path, "objects", name));
-  }
+  while (!(await linkObjects(join(from.path, "objects"), join(to.path, "objects"))));
   const input = refs.flatMap((line) => (wanted.has(line.split(" ")[0] ?? "") ? [`update ${line}\n`] : [])).join("");
   await to.git.bytes(["update-ref", "--stdin"], { input });
+}
+
+/** Returns false if a file has disappeared, because the packs were combined meanwhile. */
+async function linkObjects(from: string, to: string): Promise<boolean> {
+  for (const name of (await readdir(from, { recursive: true })).filter((found) => OBJECT_FILE.test(found))) {
+    if (existsSync(join(to, name))) continue;
+    await mkdir(join(to, name, ".."), { recursive: true });
+    if ((await link(join(from, name), join(to, name)).catch(nullIfAbsent)) === null) return false;
+  }
+  return true;
 }

@@ -1,5 +1,6 @@
-import { mkdir } from "node:fs/promises";
-import { join, relative } from "node:path";
+import { realpathSync } from "node:fs";
+import { mkdir, rm } from "node:fs/promises";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { namesIn, readIfExists } from "../../core/util/missing-files.ts";
 import { replaceFile } from "../../core/util/replace-file.ts";
@@ -81,21 +82,44 @@ export class CheckpointStore {
     await this.keep(checkpoints, signal);
   }
 
-  /** Makes checkpoints durable whose objects the store has. @throws GitError */
+  /** Makes checkpoints durable whose objects the store has. Do not call it twice at a time. @throws GitError */
   async keep(checkpoints: readonly string[], signal?: AbortSignal): Promise<void> {
     const input = [...new Set(checkpoints)].map((id) => `update refs/checkpoints/${id} ${id}\n`).join("");
+    if ((await this.git.run(["update-ref", "--stdin"], { input, signal })).exitCode === 0) return;
+    // Equal states have equal IDs, so the lock of a git that was killed would fail each checkpoint until a file changes.
+    await this.#remove("refs/checkpoints", /\.lock$/);
     await this.git.bytes(["update-ref", "--stdin"], { input, signal });
   }
 
-  /** Combines the packs if there are many. No object is lost. */
+  /** Removes incomplete packs, and combines the others if there are many. No object is lost. Nothing else may add a pack meanwhile. */
   async compact(signal: AbortSignal): Promise<void> {
+    await this.#remove("objects/pack", /^\.?tmp[_-]/);
     if ((await namesIn(join(this.path, "objects/pack"))).filter((name) => name.endsWith(".pack")).length < MAX_PACKS) return;
     await this.git.bytes(["repack", "-a", "-d", "-q", "-n", "--local", "--keep-unreachable", "--no-write-bitmap-index"], { signal });
+    await this.#remove(".", /^packed-refs\.(lock|new)$/);
     await this.git.bytes(["pack-refs", "--all"], { signal });
+  }
+
+  async #remove(folder: string, names: RegExp): Promise<void> {
+    for (const name of await namesIn(join(this.path, folder)))
+      if (names.test(name)) await rm(join(this.path, folder, name), { force: true });
   }
 }
 
-/** Returns the content of `objects/info/alternates` by which a repository borrows. It is relative, so that the data folder can move. */
+/**
+ * Returns the content of `objects/info/alternates` by which a repository borrows. It is relative, so that the data folder can move, unless
+ * a link lies between the two: git resolves it from the real folder, which is another one in a sandbox.
+ */
 export function alternatesLine(gitFolder: string, mirror: string): string {
-  return `${relative(join(gitFolder, "objects"), join(mirror, "objects"))}\n`;
+  const isDirect = relative(realPathOf(gitFolder), realPathOf(mirror)) === relative(gitFolder, mirror);
+  return `${isDirect ? relative(join(gitFolder, "objects"), join(mirror, "objects")) : resolve(mirror, "objects")}\n`;
+}
+
+/** Resolves the links in the part of a path that exists. */
+function realPathOf(path: string): string {
+  try {
+    return realpathSync.native(path);
+  } catch {
+    return dirname(path) === path ? path : join(realPathOf(dirname(path)), basename(path));
+  }
 }

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { NoSandbox } from "../../agents/process/no-sandbox.ts";
-import type { Checkpoint } from "./checkpoint.ts";
+import { type Checkpoint, decodeCheckpoint, EMPTY_TREE, encodeCheckpoint } from "./checkpoint.ts";
 import { CheckpointStore } from "./checkpoint-store.ts";
 import { restoreCheckpoint } from "./restore-checkpoint.ts";
 import { takeCheckpoint } from "./take-checkpoint.ts";
@@ -71,6 +71,37 @@ test.for([
   sh("git checkout -qB main; echo y > y; git add -A; git commit -qm later");
   await restore(checkpoint);
   expect(sh(STATE)).toBe(before);
+});
+
+test.for([
+  ["with conflicts", "true"],
+  ["that is resolved", "git add -A"],
+])("a checkpoint holds a merge %s, also for a new repository", async ([, resolve]) => {
+  const { sh, take, restore, store } = await repository(`${FIRST}; git checkout -qb other; echo 1 > a; echo 1 > d/b; echo n > new
+    git add -A; git commit -qm other; git tag -am tag v1; git checkout -q main; echo 2 > a; rm d/b; git commit -qam main
+    git merge v1 || ${resolve}`);
+  const [before, parents] = [sh(STATE), sh("git rev-parse main other")];
+  const checkpoint = await take();
+  expect(await store.read(checkpoint.id)).toEqual(checkpoint);
+  sh("git merge --abort; rm -rf .git");
+  await restore(checkpoint);
+  expect(sh(STATE)).toBe(before);
+  expect((await take(checkpoint)).id).toBe(checkpoint.id);
+  expect(sh("git commit -qa --no-edit; git rev-parse HEAD^@")).toBe(parents);
+});
+
+test("what a killed git has left in the store fails no checkpoint, and is removed", async () => {
+  const { sh, take, store } = await repository(FIRST);
+  const { id } = await take();
+  sh(`cd ../store; mv refs/checkpoints/${id} refs/checkpoints/${id}.lock; touch objects/pack/tmp_pack_a`);
+  expect(await store.read((await take()).id)).not.toBeNull();
+  await store.compact(new AbortController().signal);
+  expect(sh("ls ../store/objects/pack")).not.toContain("tmp");
+});
+
+test.for(["a\0b", "../../x", "/x", "", "x".repeat(300)])("a checkpoint from an archive cannot have the branch %j", (branch) => {
+  const { objects } = encodeCheckpoint({ tree: EMPTY_TREE, index: EMPTY_TREE, head: null, branch, skipped: [], intended: [] });
+  for (const { id, bytes } of objects) expect(decodeCheckpoint(id, bytes.subarray(bytes.indexOf(0) + 1).toString())).toBeNull();
 });
 
 test("nested repositories and huge files are skipped and kept, and no program of a repository runs", async () => {

@@ -112,8 +112,8 @@ export class Checkpoints {
   }
 
   /**
-   * Gives the workspace the files, index, HEAD and branch of a checkpoint of its store. Deletes the files that the checkpoint neither has,
-   * ignores nor skips, and ends a merge or rebase. Appends no event. Nothing else may write the workspace meanwhile.
+   * Gives the workspace the files, index, HEAD, branch and merge of a checkpoint of its store. Deletes the files that it neither has,
+   * ignores nor skips, and ends a rebase. Appends no event. Nothing else may write the workspace meanwhile.
    *
    * @param kept further files that are not deleted
    * @returns true if the repository was missing or damaged, and has been created without remotes and other branches

@@ -5,18 +5,21 @@ export interface ObjectCopy {
   readonly to: Git;
   /** Arguments of `git rev-list` that name the objects. */
   readonly revisions: readonly string[];
+  /** Called with the objects that `to` lacks, before they are copied. */
+  readonly prepare?: (missing: readonly string[]) => Promise<void>;
   /** Adds a pack to `to`. Not called if it has all objects. */
   readonly receive: (pack: AsyncIterable<Uint8Array>) => Promise<unknown>;
   readonly signal: AbortSignal;
 }
 
 /** Copies those objects that a repository lacks. Returns false if there were none. @throws GitError */
-export async function copyObjects({ from, to, revisions, receive, signal }: ObjectCopy): Promise<boolean> {
+export async function copyObjects({ from, to, revisions, prepare, receive, signal }: ObjectCopy): Promise<boolean> {
   const listed = await from.run(["rev-list", "--objects", "--no-object-names", ...revisions, "--"], { signal });
   expectSuccess(listed, "The repository is incomplete.");
   const found = await to.text(["cat-file", "--batch-check=%(objectname)", "--buffer"], { input: listed.output, signal });
   const missing = found.match(/^[0-9a-f]{40}(?= missing$)/gm);
   if (missing === null) return false;
+  await prepare?.(missing);
   // Searching for new deltas would take most of the time.
   const args = ["-c", "pack.compression=1", "pack-objects", "--stdout", "--quiet", "--window=0", "--delta-base-offset"];
   expectSuccess(await from.read(args, { input: `${missing.join("\n")}\n`, signal }, receive), "The repository is damaged.");

@@ -6,7 +6,9 @@ import { alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
 import { configVariables, Git, GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
-import { joined, OWN_GIT, openWorkTree, sortOut, toBytes, untrackedFiles, updateIndex } from "./work-tree.ts";
+import { restoreLfsContent } from "./lfs-content.ts";
+import { restoreMerge } from "./merge-state.ts";
+import { joined, LARGE_FILES_MARK, OWN_GIT, openWorkTree, sortOut, toBytes, untrackedFiles, updateIndex } from "./work-tree.ts";
 
 export interface Restore {
   readonly place: GitPlace;
@@ -65,7 +67,9 @@ export async function restoreCheckpoint(restore: Restore): Promise<boolean> {
 async function attempt(restore: Restore): Promise<void> {
   const { place, store, checkpoint, isInPlace, signal } = restore;
   const { workspace } = place;
+  const isNew = (await statWorkspaceEntry(workspace, ".git/config")) === null;
   const borrows = !isInPlace && (await repair(restore));
+  if (!isInPlace && (await restoreLfsContent(workspace, store, signal)) && isNew) await writeWorkspaceFile(workspace, LARGE_FILES_MARK, "");
   const git = (await openWorkTree(place)).with({
     GIT_OBJECT_DIRECTORY: join(workspace, ".git/objects"),
     GIT_INDEX_FILE: join(workspace, ".git/index"),
@@ -85,6 +89,7 @@ async function attempt(restore: Restore): Promise<void> {
   }
   await restoreHead(repositoryOf(place), checkpoint, signal);
   for (const name of OPERATIONS) await removeTreeInside(workspace, `.git/${name}`);
+  await restoreMerge(git, workspace, checkpoint, signal);
 }
 
 /** Creates what a repository lacks. Returns whether it borrows from the mirror. */
@@ -93,7 +98,7 @@ async function repair({ place: { workspace, mirror }, checkpoint }: Restore): Pr
     if (!(await statWorkspaceEntry(workspace, path))?.isDirectory()) await removeTreeInside(workspace, path);
     await withFolder(workspace, path, { createsFolders: true }, async () => undefined);
   }
-  const locks = checkpoint.branch === null || checkpoint.branch.includes("..") ? [] : [`refs/heads/${checkpoint.branch}.lock`];
+  const locks = checkpoint.branch === null ? [] : [`refs/heads/${checkpoint.branch}.lock`];
   for (const name of [...OBSTACLES, ...locks]) await removeTreeInside(workspace, `.git/${name}`);
   for (const [path, content] of Object.entries({ ".git/HEAD": "ref: refs/heads/main\n", ".git/config": CONFIG })) {
     if ((await statWorkspaceEntry(workspace, path))?.isFile()) continue;

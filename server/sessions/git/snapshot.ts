@@ -5,6 +5,7 @@ import { readInside, withEntry } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, encodeCheckpoint, OBJECT_ID } from "./checkpoint.ts";
 import { expectSuccess, type Git, GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
+import { mergingCommits, writeConflicts } from "./merge-state.ts";
 import { readHead } from "./read-head.ts";
 import { fields, MAX_COPIED_BYTES, OWN_GIT, sortOut, toBytes, toText, untrackedFiles, updateIndex } from "./work-tree.ts";
 
@@ -23,16 +24,21 @@ export async function snapshot(place: GitPlace, git: Git, signal: AbortSignal): 
   if (head === null && branch === null) throw new GitError("The repository is damaged: it has no valid HEAD.");
   if (head !== null && !OBJECT_ID.test(head)) throw new GitError("The repository uses SHA-256, which is not supported.");
   await copyIndex(place);
-  const [staged, changes, untracked] = await all([
+  const [staged, changes, untracked, merging] = await all([
     git.run(["write-tree", "--missing-ok"], { signal }),
     changedFiles(git, signal),
     untrackedFiles(git, signal),
+    mergingCommits(git, workspace, signal),
   ]);
   const pathsOf = (kinds: RegExp) => [...changes].filter(([, kind]) => kinds.test(kind)).map(([path]) => path);
   const hasConflicts = pathsOf(/U/).length > 0;
   if (!hasConflicts) expectSuccess(staged);
-  // No tree can hold conflicts.
-  const index = hasConflicts ? await treeOf(git, head, signal) : objectId(staged.output.toString());
+  const unfinished = {
+    ...(head !== null && merging.length > 0 && { merging }),
+    ...(hasConflicts && { conflicts: objectId(await writeConflicts(git, scratch, signal)) }),
+  };
+  await updateIndex(git, ["--force-remove", "--stdin"], pathsOf(/U/), signal);
+  const index = objectId(hasConflicts ? await git.text(["write-tree", "--missing-ok"], { signal }) : staged.output.toString());
   for (const path of pathsOf(/U/)) if (await isReplaced(workspace, path)) changes.set(path, "D");
   const { stored, special, skipped } = await sortOut(workspace, [...pathsOf(/[^D]/), ...untracked]);
   const deleted = [...pathsOf(/D/), ...special];
@@ -40,7 +46,8 @@ export async function snapshot(place: GitPlace, git: Git, signal: AbortSignal): 
   await updateIndex(git, ["--add", "--remove", "--replace", "--stdin"], stored, signal);
   const isClean = deleted.length + stored.length === 0 && !hasConflicts;
   const tree = isClean ? index : objectId(await git.text(["write-tree", "--missing-ok"], { signal }));
-  const { checkpoint, objects } = encodeCheckpoint({ tree, index, head, branch, skipped, intended: pathsOf(/A/).map(toText) });
+  const intended = pathsOf(/A/).map(toText);
+  const { checkpoint, objects } = encodeCheckpoint({ tree, index, head, branch, skipped, intended, ...unfinished });
   await all(
     objects.map(({ id, bytes }) => writeWorkspaceFile(scratch, `${OWN_GIT}/objects/${id.slice(0, 2)}/${id.slice(2)}`, deflateSync(bytes))),
   );
@@ -81,11 +88,6 @@ async function isReplaced(workspace: string, bytes: string): Promise<boolean> {
   if (toBytes(path) !== bytes) return false;
   const stats = await statWorkspaceEntry(workspace, path);
   return stats === null || (stats.isDirectory() && (await statWorkspaceEntry(workspace, `${path}/.git`)) === null);
-}
-
-async function treeOf(git: Git, commit: string | null, signal: AbortSignal): Promise<string> {
-  if (commit === null) return objectId(await git.text(["hash-object", "-w", "-t", "tree", "--stdin"], { signal }));
-  return objectId(await git.text(["rev-parse", "--verify", `${commit}^{tree}`], { signal }));
 }
 
 function objectId(output: string): string {

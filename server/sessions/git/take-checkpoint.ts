@@ -6,6 +6,7 @@ import { alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
 import { type Git, GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
+import { storeLfsContent } from "./lfs-content.ts";
 import { snapshot } from "./snapshot.ts";
 import { openWorkTree } from "./work-tree.ts";
 
@@ -37,6 +38,7 @@ export async function takeCheckpoint({ place, store, previous, refreshesIndex, o
     to: store.git,
     // The workspace may have lost commits that the store has. The store itself rejects a pack that lacks something.
     revisions: ["--ignore-missing", checkpoint.id, "--not", ...known.flatMap((commit) => [commit, `${commit}^{tree}`])],
+    prepare: (missing) => storeLfsContent(git, place.workspace, store, missing, signal),
     receive: (pack) => store.receive(pack, [checkpoint.id], signal),
     signal,
   });

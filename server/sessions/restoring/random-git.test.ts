@@ -54,13 +54,12 @@ function scriptOf(operations: readonly (typeof operation extends fc.Arbitrary<in
   return [FUNCTIONS, ...lines].join("\n");
 }
 
-/** Returns the state that a checkpoint reproduces; null without a repository. Ignored files are not part of it, nor an index with conflicts. */
-function stateOf(workspace: string, hasConflicts = existsSync(join(workspace, ".git")) && sh(workspace, "git ls-files -u") !== "") {
+/** Returns the state that a checkpoint reproduces; null without a repository. Ignored files are not part of it. */
+function stateOf(workspace: string) {
   if (!existsSync(join(workspace, ".git"))) return null;
   const ignored = new Set(sh(workspace, "git ls-files -zoi --exclude-standard").split("\0"));
   const files = new Map([...filesOf(workspace)].filter(([path]) => path === ".env" || !ignored.has(path)));
-  const git = gitStateOf(workspace);
-  return { hasConflicts, git: hasConflicts ? git.match(/^#.*/gm) : git, files };
+  return { git: gitStateOf(workspace), isMerging: existsSync(join(workspace, ".git/MERGE_HEAD")), files };
 }
 
 test("after random git operations, a fork and a rewind reproduce the state, and the preview names the files", {
@@ -74,7 +73,7 @@ test("after random git operations, a fork and a rewind reproduce the state, and 
       done.push({ before: stateOf(workspace), ...(await session.turn(scriptOf(operations, index))) });
     }
     const last = stateOf(workspace);
-    if (last !== null) expect(stateOf(await session.fork(), last.hasConflicts)).toEqual(last);
+    if (last !== null) expect(stateOf(await session.fork())).toEqual(last);
 
     for (const turn of done.reverse()) {
       if (turn.before === null) continue;
@@ -82,8 +81,8 @@ test("after random git operations, a fork and a rewind reproduce the state, and 
       const { deleted, restored } = await session.preview(turn);
       expect(filesOf(workspace)).toEqual(present);
       await session.rewind(turn);
-      expect(stateOf(workspace, turn.before.hasConflicts)).toEqual(turn.before);
-      expect(sh(workspace, "ls .git")).not.toMatch(/MERGE_HEAD|rebase-merge/);
+      expect(stateOf(workspace)).toEqual(turn.before);
+      expect(sh(workspace, "ls .git")).not.toContain("rebase-merge");
       const result = filesOf(workspace);
       expect(deleted.paths).toEqual([...present.keys()].filter((path) => !result.has(path)).sort());
       expect(restored.paths).toEqual([...result.keys()].filter((path) => result.get(path) !== present.get(path)).sort());

@@ -76,11 +76,12 @@ export async function affectedCommits(
   return { commits, deliveredCommits: commits.map(({ commit }) => commit).filter((commit) => reached.includes(commit)), ...checkedOut };
 }
 
-/** Whether a rewind changes HEAD, the branch or the index. */
+/** Whether a rewind changes HEAD, the branch, the index or an unfinished merge. */
 export function changesRepository(plan: RepositoryPlan | null): boolean {
   if (plan === null || plan.target === "keep") return false;
   const { target, present } = plan;
-  return target === "remove" || target.head !== present?.head || target.branch !== present.branch || target.index !== present.index;
+  if (target === "remove" || target.head !== present?.head || target.branch !== present.branch) return true;
+  return target.index !== present.index || target.conflicts !== present.conflicts || target.merging?.join() !== present.merging?.join();
 }
 
 async function tipOf(mirror: string, branch: string | null): Promise<string[]> {

@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { mkdir, symlink } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { expect, test } from "vitest";
 import { createRepository, git, registerRepository } from "../../../test/fixtures/git-repository.ts";
@@ -55,4 +56,19 @@ test("hooks, filters and nested repositories of an agent run nothing outside of 
   const merge = await gateway.request("POST", `/api/v1/sessions/${id}/deliveries`, { body: { commit, how: "merge" } });
   expect(merge.ok, await merge.text()).toBe(true);
   expect([join(folder, "hooks/post-merge"), marker].map(existsSync)).toEqual([true, false]);
+});
+
+test.for([
+  ["required", "data"],
+  ["required", "data/sessions"],
+  ["off", "data/sessions"],
+] as const)("with SANDBOX=%s, a clone finds its mirror if %s is a link", async ([SANDBOX, link]) => {
+  const root = await temporaryFolder();
+  for (const path of [join(root, link, ".."), join(root, "on/another/disk")]) await mkdir(path, { recursive: true });
+  await symlink(join(root, "on/another/disk"), join(root, link));
+  const { gateway, open, shell } = await startClones(SANDBOX === "off" ? {} : { SANDBOX, SANDBOX_HOSTS: "none" }, join(root, "data"));
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: await createRepository() });
+  const { id } = await open({ source: { repositoryId } });
+  expect(await shell(id, "git log --format=%s; echo a > a")).toBe("First commit");
+  expect(await (await gateway.request("GET", `/api/v1/sessions/${id}/changes`)).json()).toMatchObject({ items: [{ path: "a" }] });
 });

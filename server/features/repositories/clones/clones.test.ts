@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { chmod, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -119,4 +120,19 @@ test("an empty repository, submodules and files of Git LFS come from the folder"
   expect((await gateway.request("POST", `/api/v1/sessions/${id}/rewind`, { body: { turnId } })).status).toBe(202);
   const fork = (await (await gateway.request("POST", `/api/v1/sessions/${id}/fork`, { body: {} })).json()) as { id: string };
   for (const one of [id, fork.id]) expect(await shell(one, "cat vendor/*/lib.txt a.bin; git status -s")).toBe("library\nlarge");
+});
+
+test.skipIf(spawnSync("git", ["lfs", "version"]).status !== 0)("a fork and a rewind have the LFS content of an agent", async () => {
+  const { gateway, client, open, shell } = await startClones();
+  const folder = await createRepository();
+  await git(folder, "lfs", "install", "--local");
+  await commitFiles(folder, { ".gitattributes": "*.bin filter=lfs -text\n", "a.bin": "base\n" });
+  const { id } = await open({ source: { repositoryId: (await registerRepository(gateway, { kind: "folder", location: folder })).id } });
+  await shell(id, "echo committed > b.bin; git add b.bin; git commit -qm B; echo untracked > c.bin");
+  const fork = (await (await gateway.request("POST", `/api/v1/sessions/${id}/fork`, { body: {} })).json()) as { id: string };
+  await shell(id, "rm -rf .git *.bin");
+  const turnId = client.heard.findLast((event) => event.type === "turn_started")?.turnId;
+  expect((await gateway.request("POST", `/api/v1/sessions/${id}/rewind`, { body: { turnId } })).status).toBe(202);
+  const state = "cat *.bin; git status -s; git cat-file --filters HEAD:b.bin";
+  for (const one of [id, fork.id]) expect(await shell(one, state)).toBe("base\ncommitted\nuntracked\n?? c.bin\ncommitted");
 });

@@ -40,6 +40,28 @@ test("changes equal a pull request after merging main, git replace, a rewind, an
   expect(await changes()).toMatchObject({ totals: { files: 2 }, warning: expect.stringContaining("may appear as changes") });
 });
 
+test("an uncommitted merge of main is not the agent's work", async () => {
+  const folder = await createRepository({ a: "1\n" });
+  const { paths, work } = await startReview(folder);
+  const main = await commitFiles(folder, { a: "theirs\n", colleague: "x\n" });
+  await work(`echo ours > a; git commit -qam Ours; git fetch -q '${folder}'; git merge ${main} || true`);
+  expect(await paths()).toEqual(["a"]);
+  await work("git checkout -q --theirs a; git add a");
+  expect(await paths()).toEqual([]);
+});
+
+test("changes follow a tag, a rewritten base and an unrelated history", async () => {
+  const folder = await createRepository({ a: "1\n" });
+  await sh(folder, "git tag -am One v1; echo b > b; git add b; git commit -qm B");
+  const [tagged, { changes, paths, work }] = await Promise.all([startReview(folder, { ref: "v1" }), startReview(folder)]);
+  for (const run of [tagged.work, work]) await run("echo c > c; git add c; git commit -qm C");
+  expect(await tagged.changes()).toMatchObject({ items: [{ path: "c" }], commits: [{ subject: "C" }] });
+  await sh(folder, "git commit -q --amend -m Rewritten");
+  expect(await paths()).toEqual(["b", "c"]);
+  await work("git checkout -q --orphan alone; git commit -qm Alone");
+  expect(await changes()).toMatchObject({ items: [{ path: "c" }], warning: expect.stringContaining("no commit in common") });
+});
+
 test("every kind of file is listed, compared and patched, and later pages keep their trees", async () => {
   const folder = await createRepository({ old: "1\n2\n3\n4\n5\n", run: "x\n", crlf: "a\r\nb\r\n", gone: "bye" });
   const { gateway, url, call, changes, work } = await startReview(folder);

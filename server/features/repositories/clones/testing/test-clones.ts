@@ -7,8 +7,13 @@ import { runShell, shellAgents } from "../../../../test/fixtures/git-repository.
 import { startTestGateway } from "../../../../test/fixtures/test-gateway.ts";
 
 /** Starts a gateway whose agent runs its prompt in a shell. */
-export async function startClones(env: Record<string, string> = {}) {
-  const gateway = await startTestGateway({ catalogue: shellAgents(), env, config: { integrationNetworks: ["127.0.0.1"] } });
+export async function startClones(env: Record<string, string> = {}, dataDir?: string) {
+  const gateway = await startTestGateway({
+    catalogue: shellAgents(),
+    env,
+    ...(dataDir !== undefined && { dataDir }),
+    config: { integrationNetworks: ["127.0.0.1"] },
+  });
   const client = await gateway.connect();
   return {
     gateway,

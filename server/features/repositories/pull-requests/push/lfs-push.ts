@@ -6,7 +6,7 @@ import { removeTree } from "../../../../core/storage/remove-tree.ts";
 import { resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore } from "../../../../sessions/git/checkpoints.ts";
 import { Git, GitError } from "../../../../sessions/git/git.ts";
-import { copyVerified, pointersAmong } from "../../deliveries/lfs-objects.ts";
+import { copyVerified, pointersAmong } from "../../../../sessions/git/lfs-content.ts";
 import type { PushRemote } from "./remote-branches.ts";
 
 const FAILED = "The files in Git LFS cannot be pushed";
