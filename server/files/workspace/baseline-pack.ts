@@ -30,8 +30,8 @@ const MAX_READ_BYTES = 8 * LIMITS.turnVersionBytes;
 
 /** Parameters of `BaselinePack.add`. */
 export interface AddOptions {
-  /** Opens a file for reading; null if that is impossible. */
-  openFile: (path: string) => Promise<OpenVersion | null>;
+  /** Opens files for reading; null for each one for which that is impossible. */
+  openFiles: (paths: readonly string[]) => Promise<OpenVersion | null>[];
   /** Whether a file still has the content that is known of it. */
   isKnown: (path: string, version: Omit<Version, "size">) => boolean;
   /** Once aborted, the remaining files are skipped. */
@@ -67,7 +67,7 @@ export class BaselinePack {
    * Adds the content of files, and returns their versions by path. Skips files that cannot be opened. Of a file above `iterationBytes`,
    * and of all files after the first `turnVersionBytes`, only size and hash are computed. Skips the files after `MAX_READ_BYTES`.
    */
-  async add(paths: readonly string[], { openFile, isKnown, stop }: AddOptions): Promise<Map<string, PackedVersion>> {
+  async add(paths: readonly string[], { openFiles, isKnown, stop }: AddOptions): Promise<Map<string, PackedVersion>> {
     const added = new Map<string, PackedVersion>();
     if (paths.length === 0) return added;
     await mkdir(dirname(this.#content), { recursive: true });
@@ -78,19 +78,30 @@ export class BaselinePack {
       let readBytes = 0;
       for (let at = 0; at < paths.length && !stop.aborted && readBytes <= MAX_READ_BYTES; at += CONCURRENCY) {
         const batch = paths.slice(at, at + CONCURRENCY);
-        const contents = await Promise.allSettled(batch.map(async (path) => readSmall(await openFile(path))));
+        const contents = await Promise.allSettled(openFiles(batch).map(async (file) => readSmall(await file)));
+        const unwritten: Buffer[] = [];
+        const flush = () => pack.appendFile(Buffer.concat(unwritten.splice(0)));
         try {
           for (const [index, path] of batch.entries()) {
             const result = contents[index];
             if (result?.status === "rejected") throw result.reason;
             if (!result?.value) continue;
             const { content, mode } = result.value;
-            if (Buffer.isBuffer(content) && isKnown(path, { hash: sha256(content), mode })) continue;
+            const hasSpace = end - start < LIMITS.turnVersionBytes;
+            let version: PackedVersion;
+            if (Buffer.isBuffer(content)) {
+              version = { size: content.length, hash: sha256(content), offset: hasSpace ? end : null };
+              if (isKnown(path, { hash: version.hash, mode })) continue;
+              if (hasSpace) unwritten.push(content);
+            } else {
+              await flush();
+              version = await append(pack, end, content, hasSpace);
+            }
             readBytes += Buffer.isBuffer(content) ? content.length : content.size;
-            const version = await append(pack, end, content, end - start < LIMITS.turnVersionBytes);
             added.set(path, { ...version, mode });
             if (version.offset !== null) end += version.size;
           }
+          await flush();
         } finally {
           for (const result of contents) if (result.status === "fulfilled") await result.value?.close();
         }
@@ -120,12 +131,12 @@ async function readSmall(file: OpenVersion | null) {
   return { content: file.size > WHOLE_BYTES ? file : await file.read(WHOLE_BYTES), mode: file.mode, close: () => file.close() };
 }
 
-/** Writes content to the end of a pack, and closes its file. */
-async function append(pack: FileHandle, end: number, content: Buffer | OpenVersion, hasSpace: boolean): Promise<PackedVersion> {
-  const isStored = hasSpace && (Buffer.isBuffer(content) || content.size <= LIMITS.iterationBytes);
+/** Writes a large file to the end of a pack, and closes it. */
+async function append(pack: FileHandle, end: number, content: OpenVersion, hasSpace: boolean): Promise<PackedVersion> {
+  const isStored = hasSpace && content.size <= LIMITS.iterationBytes;
   const hash = createHash("sha256");
   let size = 0;
-  for await (const chunk of Buffer.isBuffer(content) ? [content] : content.pieces()) {
+  for await (const chunk of content.pieces()) {
     hash.update(chunk);
     size += chunk.length;
     if (isStored) await pack.appendFile(chunk);

@@ -13,7 +13,7 @@ import { readPlacedSkills } from "./placed-skills.ts";
 import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, unlistedReason } from "./present-files.ts";
 import { type ProjectRef, projectOf } from "./project-folder.ts";
 import { type RestoreOptions, type RestoreTarget, StagedRestore } from "./staged-restore.ts";
-import { hashOf, openVersion, VersionBlobs } from "./version-blobs.ts";
+import { hashOf, openVersion, openVersions, VersionBlobs } from "./version-blobs.ts";
 import { fileContents, statWorkspaceEntry } from "./workspace.ts";
 import { normalizePath, nullIfMissing, resolveInside, withEntry } from "./workspace-path.ts";
 
@@ -308,7 +308,7 @@ export class FileVersions {
     const added = await this.#pack.add(
       files.map(([path]) => path),
       {
-        openFile: (path) => openVersion(this.#workspace, path),
+        openFiles: (paths) => openVersions(this.#workspace, paths),
         isKnown(path, version) {
           if (isNewest(known.get(path), version)) unchanged.add(path);
           return unchanged.has(path);

@@ -1,14 +1,14 @@
 import { createHash, randomUUID } from "node:crypto";
 import { createWriteStream } from "node:fs";
 import { mkdir, readlink, rename, rm, stat, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { FileMode } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import type { OpenFile } from "./open-file.ts";
-import { type EntryOptions, nullIfMissing, nullIfOutside, openInside, withEntry } from "./workspace-path.ts";
+import { type EntryOptions, nullIfMissing, nullIfOutside, openInFolder, openInside, withEntry } from "./workspace-path.ts";
 
 /** Maximum size of a file that is read into memory, in bytes. Larger ones are streamed. */
 const WHOLE_BYTES = 256 * 1024;
@@ -47,6 +47,27 @@ export async function openVersion(workspace: string, path: string): Promise<Open
     },
     close: async () => undefined,
   };
+}
+
+/** Like `openVersion` for each of some paths that a listing has just found, but opens their folders only once. */
+export function openVersions(workspace: string, paths: readonly string[]): Promise<OpenVersion | null>[] {
+  const folders = new Map([...Map.groupBy(paths, (path) => dirname(path))].map(([at, group]) => [at, openSiblings(workspace, group)]));
+  return paths.map(async (path) => (await folders.get(dirname(path)))?.get(path) ?? openVersion(workspace, path));
+}
+
+/** Opens the files of one folder, by path. Leaves links and all failures to `openVersion`. */
+async function openSiblings(workspace: string, paths: readonly string[]): Promise<Map<string, OpenFile>> {
+  const files = new Map<string, OpenFile>();
+  await withEntry(workspace, paths[0] ?? "", { follows: "none" }, ({ folder }) =>
+    Promise.allSettled(
+      paths.map(async (path) => {
+        const file = await openInFolder(folder, basename(path));
+        if (file?.isTooSparse) await file.close();
+        else if (file !== null) files.set(path, file);
+      }),
+    ),
+  ).catch(() => undefined);
+  return files;
 }
 
 /** Opens a workspace file in order to read all of it. Returns null if it is missing, outside, unreadable, or too sparse for that. */

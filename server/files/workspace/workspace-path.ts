@@ -100,20 +100,24 @@ export async function withFolder<Result>(
  * @throws GatewayError PATH_OUTSIDE_WORKSPACE
  */
 export function openInside(workspace: string, path: string, options: Pick<EntryOptions, "follows"> = {}): Promise<OpenFile | null> {
-  return withEntry(workspace, path, options, async ({ folder, location, facts }) => {
-    const file = facts?.isFile() ? await open(location, READ_ENTRY).catch(nullIfMissing) : null;
-    if (file === null) return null;
-    try {
-      const opened = await file.stat();
-      folder.assertOpened(location, opened);
-      if (opened.isFile()) return new OpenFile(file, opened);
-    } catch (error) {
-      await file.close();
-      return nullIfMissing(error as NodeJS.ErrnoException);
-    }
+  return withEntry(workspace, path, options, async ({ folder, name, facts }) => (facts?.isFile() ? openInFolder(folder, name) : null));
+}
+
+/** Opens an entry of a folder that has been seen to be a regular file. Returns null if it no longer is one. */
+export async function openInFolder(folder: OpenFolder, name: string): Promise<OpenFile | null> {
+  const location = folder.entry(name);
+  const file = await open(location, READ_ENTRY).catch(nullIfMissing);
+  if (file === null) return null;
+  try {
+    const opened = await file.stat();
+    folder.assertOpened(location, opened);
+    if (opened.isFile()) return new OpenFile(file, opened);
+  } catch (error) {
     await file.close();
-    return null;
-  });
+    return nullIfMissing(error as NodeJS.ErrnoException);
+  }
+  await file.close();
+  return null;
 }
 
 /**
