@@ -100,7 +100,7 @@ async function restoreInFork(options: RepositoryFork, id: string): Promise<{ sto
 
 /** Runs git on the workspace of a fork. The gateway has just created the repository, so its configuration names no programs. */
 function inFork<Result>({ git, tenantId, fork }: RepositoryFork, work: (git: Git) => Promise<Result>): Promise<Result> {
-  return git.sandboxes.use(tenantId, fork, {}, ({ sandbox, workspace }) => work(new Git(sandbox, workspace)));
+  return git.sandboxes.reuse(tenantId, fork, ({ sandbox, workspace }) => work(new Git(sandbox, workspace)));
 }
 
 /** Whether a path lies behind a file, a link or a submodule of a tree. */

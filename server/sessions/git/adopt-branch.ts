@@ -18,7 +18,7 @@ export async function adoptSessionBranch(
 ): Promise<void> {
   const { source } = record;
   if (source === null || current === null || current === source.branch || !isSessionBranch(current)) return;
-  await sandboxes.use(tenantId, record, {}, ({ sandbox, workspace }) =>
+  await sandboxes.reuse(tenantId, record, ({ sandbox, workspace }) =>
     new Git(sandbox, workspace).bytes(["branch", "-M", "--", source.branch]),
   );
 }

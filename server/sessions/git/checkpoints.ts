@@ -17,7 +17,7 @@ import { workspaceOf } from "../workspace-of.ts";
 import type { Checkpoint } from "./checkpoint.ts";
 import { CheckpointStore } from "./checkpoint-store.ts";
 import { GitError } from "./git.ts";
-import type { GitSandboxes } from "./git-sandboxes.ts";
+import type { GitPlace, GitSandboxes } from "./git-sandboxes.ts";
 import { restoreCheckpoint } from "./restore-checkpoint.ts";
 import { existingMirror } from "./session-base.ts";
 import { takeCheckpoint } from "./take-checkpoint.ts";
@@ -126,17 +126,18 @@ export class Checkpoints {
         const checkpoint = await store.read(id);
         if (checkpoint === null) throw new GitError("The checkpoint is not stored.");
         const isInPlace = record.inPlaceFolder !== null;
-        return this.#options.sandboxes.use(tenantId, record, {}, (place) =>
-          restoreCheckpoint({ place, store, checkpoint, kept, isInPlace, signal }),
-        );
+        const { sandboxes, storage } = this.#options;
+        const work = (place: GitPlace) => restoreCheckpoint({ place, store, checkpoint, kept, isInPlace, signal });
+        // A new repository names no programs, and more work on it follows.
+        const isNew = !isInPlace && (await statWorkspaceEntry(storage.layout.workspace(record.id), ".git")) === null;
+        return isNew ? sandboxes.reuse(tenantId, record, work) : sandboxes.use(tenantId, record, {}, work);
       }),
     );
   }
 
   /** Stops the checkpoints of a session that have begun. Resolves when nothing writes to its folder any more. */
   async stop(session: SessionRuntime): Promise<void> {
-    const known = this.#known.get(session);
-    if (known === undefined) return;
+    const known = this.#knownOf(session);
     known.stop.abort();
     known.stop = new AbortController();
     await this.#work.run(session.record.id, () => this.#options.sandboxes.release(session.record.id));

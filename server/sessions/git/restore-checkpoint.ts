@@ -123,7 +123,7 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
   const kept = new Set([...checkpoint.skipped.map(({ path }) => path), ...(restore.kept ?? [])].map(toBytes));
   await updateIndex(git, ["--force-remove", "--stdin"], [...kept], signal);
   await git.bytes(["update-index", "-q", "--ignore-submodules", "--ignore-missing", "--refresh"], { signal });
-  await git.bytes(["checkout-index", "--all", "--force", "--index"], { signal });
+  await git.bytes(["-c", "checkout.workers=2", "checkout-index", "--all", "--force", "--index"], { signal });
   const removing = git.with({ GIT_INDEX_FILE: join(scratch, OWN_GIT, "removed") });
   for (let round = 1; ; round++) {
     const extra = (await sortOut(workspace, await untrackedFiles(git, signal))).stored.filter((path) => !isBelow(kept, path));

@@ -6,7 +6,7 @@ import type { Storage } from "../../../core/storage/storage.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { readMember } from "../../../identity/people/members/member-store.ts";
 import { OUTSIDE } from "../../../sessions/git/git.ts";
-import type { GitSandboxes } from "../../../sessions/git/git-sandboxes.ts";
+import type { GitPlace, GitSandboxes } from "../../../sessions/git/git-sandboxes.ts";
 import { baseOf, type SessionBase } from "../../../sessions/git/session-base.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { limitedDownload } from "../origins/download.ts";
@@ -15,7 +15,7 @@ import type { Origin } from "../origins/origin.ts";
 import type { Origins } from "../origins/origins.ts";
 import type { Remote, Remotes } from "../origins/remotes.ts";
 import { clone, dissociate, moveClone } from "./clone.ts";
-import { type Author, borrowObjects, borrows, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
+import { type Author, borrowObjects, borrows, isUnconfigured, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
 import type { ClonePlace } from "./clone-place.ts";
 import { copyFiles } from "./copy-files.ts";
 import { copyHooksPath, copyIgnoreRules } from "./folder-rules.ts";
@@ -31,7 +31,7 @@ export interface WorkspaceFillerOptions {
   readonly origins: Pick<Origins, "ofSession">;
   readonly mirrors: Pick<Mirrors, "refresh" | "defaultBranch">;
   readonly remotes: Pick<Remotes, "forSession" | "forGateway">;
-  readonly sandboxes: Pick<GitSandboxes, "use">;
+  readonly sandboxes: Pick<GitSandboxes, "use" | "reuse">;
   /** Whether the gateway's user is the one who creates sessions. */
   readonly isDevelopment: boolean;
 }
@@ -87,8 +87,12 @@ export class WorkspaceFiller {
     const limits = { maxBytes: LIMITS.cloneBytes, timeoutMs: LIMITS.cloneTimeout, signal };
     const url = folder === null ? settings.url : null;
 
+    // The sandbox that has restored a new repository is still open.
+    const isNew = isRestored && (await isUnconfigured(layout.workspace(session.id)));
+    const inSandbox = (gitProxy: Remote["gitProxy"] | undefined, work: (place: GitPlace) => Promise<void>) =>
+      isNew && gitProxy === undefined ? sandboxes.reuse(tenantId, session, work) : sandboxes.use(tenantId, session, { gitProxy }, work);
     const fillWith = ({ environment = {}, secrets = [], gitProxy }: Partial<Remote>) =>
-      sandboxes.use(tenantId, session, { gitProxy }, async ({ sandbox, workspace, scratch, mirror }) => {
+      inSandbox(gitProxy, async ({ sandbox, workspace, scratch, mirror }) => {
         const root = isRestored ? workspace : join(scratch, "clone");
         const hidden = new SecretValues(secrets);
         await limitedDownload(limits, root, async (limited) => {
