@@ -15,13 +15,15 @@ import { type Figure, percentile, report } from "../result.ts";
 
 const AGENT = fileURLToPath(new URL("../programs/measuring-agent.ts", import.meta.url));
 const FILES = Number(process.env["BENCH_FILES"] ?? 5000);
+const SCALES = (process.env["BENCH_SCALES"] ?? "1,10").split(",").map(Number);
 const ROUNDS = Number(process.env["BENCH_ROUNDS"] ?? 5);
 /** Time in ms after which git and file versions trust the timestamp of a file. */
 const SETTLE_MS = 2500;
+const GIT_ENV = { PATH: process.env["PATH"], GIT_CONFIG_NOSYSTEM: "1" };
 const SANDBOX = onPath("bwrap") === null ? "off" : "required";
 
 const figures: Figure[] = [];
-for (const scale of [1, 10]) await inTemporaryFolder((folder) => measure(folder, scale));
+for (const scale of SCALES) await inTemporaryFolder((folder) => measure(folder, scale));
 report({ row: "git", figures });
 process.exit(0);
 
@@ -44,13 +46,14 @@ async function measure(folder: string, scale: number): Promise<void> {
       await delay(25 * scale);
     }
   };
-  /** Returns the median time of a turn that changes five files. */
+  /** Returns the time of the first turn that changes five files, and the median time of later ones. */
   const turns = async (sessionId: string) => {
     const client = await GatewayClient.connect(gateway.port);
     await client.request({ type: "join_session", sessionId });
     await delay(SETTLE_MS);
-    await client.runTurn(sessionId, "edit");
-    return median(() => client.runTurn(sessionId, "edit")).finally(() => client.close());
+    const edit = () => client.runTurn(sessionId, "edit");
+    const first = await median(edit, 1);
+    return { first, later: await median(edit).finally(() => client.close()) };
   };
   const add = (name: string, value: number, most: number, peer: number) => {
     const note = `plain git: ${peer.toFixed(0)} ms; SANDBOX=${SANDBOX}`;
@@ -66,14 +69,16 @@ async function measure(folder: string, scale: number): Promise<void> {
 
     const plain = (await call("/sessions", { agentType: "measuring" })).id;
     cpSync(join(origin, "src"), join(layout.workspace(plain), "src"), { recursive: true });
-    const added = (await turns(id)) - (await turns(plain));
+    const [withGit, withoutGit] = [await turns(id), await turns(plain)];
     const peer = join(folder, "peer-0");
     const storing = await median((round) => {
       for (let file = 0; file < 5; file++) writeFileSync(join(peer, "src", "0", `${file}.txt`), `${round}\n`);
       git(peer, "add", "--all");
       git(peer, "write-tree");
     });
-    add("time added to a turn", added, 300, storing);
+    add("time added to a turn", withGit.later - withoutGit.later, 300, storing);
+    const note = `starts the agent and reads all files; without git: ${withoutGit.first.toFixed(0)} ms`;
+    figures.push({ name: `first turn, ${FILES * scale} files`, value: withGit.first, unit: "ms", note });
     add("Changes", await median(() => call(`/sessions/${id}/changes`)), 300, await median(() => git(peer, "diff", "--numstat", "HEAD")));
     add("fork until ready", await median(() => ready(call(`/sessions/${id}/fork`, {}))), 2000, cloning);
   } finally {
@@ -83,9 +88,9 @@ async function measure(folder: string, scale: number): Promise<void> {
 }
 
 /** Returns the median time of some work, in ms. */
-async function median(work: (round: number) => unknown): Promise<number> {
+async function median(work: (round: number) => unknown, rounds = ROUNDS): Promise<number> {
   const samples: number[] = [];
-  for (let round = 0; round < ROUNDS; round++) {
+  for (let round = 0; round < rounds; round++) {
     const began = performance.now();
     await work(round);
     samples.push(performance.now() - began);
@@ -95,17 +100,17 @@ async function median(work: (round: number) => unknown): Promise<number> {
 
 /** Creates a repository with different files of about 4 KiB, 50 to a folder. */
 function generate(folder: string, files: number): void {
-  for (let file = 0; file < files; file++) {
-    const parent = join(folder, "src", String(Math.floor(file / 50)));
-    mkdirSync(parent, { recursive: true });
-    writeFileSync(join(parent, `${file}.txt`), Array.from({ length: 160 }, (_, line) => `line ${line} of the file ${file}\n`).join(""));
-  }
+  const entries = Array.from({ length: files }, (_, file) => {
+    const content = Array.from({ length: 160 }, (_, line) => `line ${line} of the file ${file}\n`).join("");
+    return `M 100644 inline src/${Math.floor(file / 50)}/${file}.txt\ndata ${content.length}\n${content}`;
+  });
+  const input = `commit refs/heads/main\ncommitter Bench <bench@example.com> 1700000000 +0000\ndata 6\nBegin\n${entries.join("")}`;
+  mkdirSync(folder);
   git(folder, "init", "--quiet", "--initial-branch=main");
-  git(folder, "add", "--all");
-  git(folder, "-c", "user.name=Bench", "-c", "user.email=bench@example.com", "-c", "gc.auto=0", "commit", "--quiet", "--message=Begin");
-  git(folder, "repack", "-adq");
+  execFileSync("git", ["-c", "pack.compression=1", "fast-import", "--quiet", "--depth=0"], { cwd: folder, env: GIT_ENV, input });
+  git(folder, "read-tree", "--reset", "-u", "HEAD");
 }
 
 function git(cwd: string, ...args: string[]): void {
-  execFileSync("git", args, { cwd, env: { PATH: process.env["PATH"], GIT_CONFIG_NOSYSTEM: "1" }, stdio: ["ignore", "ignore", "inherit"] });
+  execFileSync("git", args, { cwd, env: GIT_ENV, stdio: ["ignore", "ignore", "inherit"] });
 }
