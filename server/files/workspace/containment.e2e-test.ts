@@ -18,6 +18,7 @@ import { IgnoredFolders } from "./ignored-folders.ts";
 import { OpenFile } from "./open-file.ts";
 import { listPresentFiles } from "./present-files.ts";
 import { startSwapper } from "./testing/swapper.ts";
+import { openVersions } from "./version-blobs.ts";
 import {
   copyToWorkspace,
   listFolder,
@@ -94,6 +95,8 @@ const OPERATIONS: Record<string, (workspace: string, base: string, round: number
       await versions.captureAll(new AbortController().signal, { changed: ({ hash }) => hashes.push(hash), skipped() {} });
     return Promise.all(hashes.map((hash) => readFile(layout.blob("session", hash), "utf8")));
   },
+  "opening several files": (workspace) =>
+    Promise.all(openVersions(workspace, [`${FOLDER}/inner/file`]).map(async (file) => (await (await file)?.read(100))?.toString())),
   async exporting(workspace) {
     const read: string[] = [];
     visitWorkspace(
@@ -189,8 +192,8 @@ test("a baseline ends before it has read a terabyte of large files", async () =>
   await writeFile(empty, "");
   const facts = Object.assign(await lstat(empty), { size: 1024 ** 3 });
   const paths = Array.from({ length: 1024 }, (_, index) => String(index));
-  const openFile = async () => new OpenFile(await open(empty), facts);
-  const options = { openFile, isKnown: () => false, stop: new AbortController().signal };
+  const openFiles = (batch: readonly string[]) => batch.map(async () => new OpenFile(await open(empty), facts));
+  const options = { openFiles, isKnown: () => false, stop: new AbortController().signal };
   expect((await new BaselinePack(layout, "session").add(paths, options)).size).toBe(32);
 });
 
