@@ -32,6 +32,8 @@ const VALUES: Record<string, string> = {
   number: "412",
   agentType: "echo",
   name: "tickets",
+  from: "4b825dc642cb6eb9a060e54bf8d69288fbee4904",
+  to: "9c1185a5c5e9fc54612808977ee8f548b2258d31",
 };
 const MODULES = { gateway: parameters, concordance: storeParameters } as unknown as Record<string, Record<string, Validator>>;
 

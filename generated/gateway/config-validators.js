@@ -6311,7 +6311,7 @@ return errors === 0;
 }
 
 export const JournalData = validate71;
-const schema115 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.committed":{"description":"A user committed files of the workspace.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"description":"A user brought a commit into the repository's folder, or pushed it.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery, as in the event `commit.delivered`.","type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"repository.created":{"description":"A repository was registered.","type":"object","properties":{},"required":[]},"repository.changed":{"description":"A repository was changed.","type":"object","properties":{},"required":[]},"repository.deleted":{"description":"A repository was deleted.","type":"object","properties":{},"required":[]},"pull_request.proposed":{"description":"A commit was proposed in the session's pull request.","type":"object","properties":{"number":{"description":"Number of the pull request within its repository.","type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"description":"Branch with the changes.","type":"string"},"base":{"description":"Branch that the changes are for.","type":"string"},"isNew":{"description":"Whether the pull request was created, and not updated.","type":"boolean"}},"required":["number","commit","head","base","isNew"]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"description":"A member has created or replaced a personal credential.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"description":"A personal credential was deleted.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"description":"A member has started to sign in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"description":"A member has signed in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"description":"A member has signed out of an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.committed","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","repository.created","repository.changed","repository.deleted","pull_request.proposed","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
+const schema115 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.committed":{"description":"A user committed files of the workspace.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"description":"A user brought a commit into the repository's folder, or pushed it.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery, as in the event `commit.delivered`.","type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"repository.created":{"description":"A repository was registered.","type":"object","properties":{},"required":[]},"repository.changed":{"description":"A repository was changed.","type":"object","properties":{},"required":[]},"repository.deleted":{"description":"A repository was deleted.","type":"object","properties":{},"required":[]},"pull_request.proposed":{"description":"A commit was proposed in the session's pull request.","type":"object","properties":{"number":{"description":"Number of the pull request within its repository.","type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"description":"Whether the pull request was created, and not updated.","type":"boolean"}},"required":["number","commit","head","base","isNew"]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"description":"A member has created or replaced a personal credential.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"description":"A personal credential was deleted.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"description":"A member has started to sign in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"description":"A member has signed in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"description":"A member has signed out of an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.committed","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","repository.created","repository.changed","repository.deleted","pull_request.proposed","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
 const schema119 = {"description":"ID of a job, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const schema121 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
 const schema122 = {"description":"Full hash of a commit or tree.","type":"string","pattern":"^[0-9a-f]{40}$"};
@@ -6319,15 +6319,17 @@ const schema149 = {"description":"Category of a tool, for choosing an icon or ap
 const schema154 = {"description":"Data of entries about sign-ins.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64}},"required":["signInId"]};
 const schema164 = {"description":"SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits.","type":"string","pattern":"^[0-9a-f]{64}$"};
 const schema165 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
-const schema172 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
-const schema177 = {"description":"Name of a key that encrypts secrets.","type":"string","minLength":1,"maxLength":64};
-const schema190 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema191 = {"description":"Cause of a run: a trigger, or a user who has started it.","type":"string","enum":["schedule","interval","event","webhook","user"]};
-const schema202 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema172 = {"description":"Name of a branch or tag.","type":"string","minLength":1,"maxLength":250,"pattern":"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"};
+const schema174 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema179 = {"description":"Name of a key that encrypts secrets.","type":"string","minLength":1,"maxLength":64};
+const schema192 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema193 = {"description":"Cause of a run: a trigger, or a user who has started it.","type":"string","enum":["schedule","interval","event","webhook","user"]};
+const schema204 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const pattern47 = new RegExp("^[0-9a-f]{40}$");
 const pattern64 = new RegExp("^[0-9a-f]{64}$");
 const pattern65 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$");
-const pattern70 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$");
+const pattern70 = new RegExp("^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$");
+const pattern72 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$");
 
 function validate72(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6879,9 +6881,9 @@ validate97.errors = vErrors;
 return errors === 0;
 }
 
-const schema174 = {"description":"Data of entries about jobs.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"},"userId":{"description":"User on whose behalf the job runs.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type"]};
-const schema175 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
-const pattern72 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$");
+const schema176 = {"description":"Data of entries about jobs.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"},"userId":{"description":"User on whose behalf the job runs.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type"]};
+const schema177 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
+const pattern74 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$");
 
 function validate102(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6900,7 +6902,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern72.test(data0)){
+if(!pattern74.test(data0)){
 validate102.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z_]{1,50}[.][a-z_]{1,49}$\""}];
 return false;
 }
@@ -6955,11 +6957,11 @@ validate102.errors = vErrors;
 return errors === 0;
 }
 
-const schema184 = {"description":"Data of entries about issues and pull requests.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"$ref":"spec://protocol/#/$defs/GithubNumber"}},"required":["owner","repository","number"]};
-const schema185 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
-const schema186 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
-const schema187 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
-const pattern79 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
+const schema186 = {"description":"Data of entries about issues and pull requests.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"$ref":"spec://protocol/#/$defs/GithubNumber"}},"required":["owner","repository","number"]};
+const schema187 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema188 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
+const schema189 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
+const pattern81 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
 
 function validate108(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6988,7 +6990,7 @@ validate108.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://pro
 return false;
 }
 else {
-if(!pattern70.test(data0)){
+if(!pattern72.test(data0)){
 validate108.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -7022,7 +7024,7 @@ validate108.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec:
 return false;
 }
 else {
-if(!pattern79.test(data1)){
+if(!pattern81.test(data1)){
 validate108.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!\\.\\.?$)[A-Za-z0-9._-]+$\""}];
 return false;
 }
@@ -7074,7 +7076,7 @@ validate108.errors = vErrors;
 return errors === 0;
 }
 
-const schema192 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
+const schema194 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
 
 function validate112(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7117,8 +7119,8 @@ validate112.errors = vErrors;
 return errors === 0;
 }
 
-const schema197 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"]};
-const schema198 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
+const schema199 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"]};
+const schema200 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
 
 function validate117(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7139,7 +7141,7 @@ validate117.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://prot
 return false;
 }
 if(!(((data0 === "tenant") || (data0 === "sessions")) || (data0 === "session"))){
-validate117.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema198.enum},message:"must be equal to one of the allowed values"}];
+validate117.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema200.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -7184,7 +7186,7 @@ validate117.errors = vErrors;
 return errors === 0;
 }
 
-const schema200 = {"description":"Data of entries about completed exports and imports.","type":"object","properties":{"errors":{"description":"Number of problems with the severity `error`.","$ref":"spec://protocol/#/$defs/Count"}},"required":["errors"]};
+const schema202 = {"description":"Data of entries about completed exports and imports.","type":"object","properties":{"errors":{"description":"Number of problems with the severity `error`.","$ref":"spec://protocol/#/$defs/Count"}},"required":["errors"]};
 
 function validate119(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -9394,10 +9396,32 @@ var valid61 = true;
 }
 if(valid61){
 if(data110.head !== undefined){
+let data113 = data110.head;
 const _errs243 = errors;
-if(typeof data110.head !== "string"){
-validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"#/properties/pull_request.proposed/properties/head/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+const _errs244 = errors;
+if(errors === _errs244){
+if(typeof data113 === "string"){
+if(data113.length > 250 && func2(data113) > 250){
+validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
+}
+else {
+if(data113.length < 1){
+validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern70.test(data113)){
+validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid61 = _errs243 === errors;
 }
@@ -9406,24 +9430,46 @@ var valid61 = true;
 }
 if(valid61){
 if(data110.base !== undefined){
-const _errs245 = errors;
-if(typeof data110.base !== "string"){
-validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"#/properties/pull_request.proposed/properties/base/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+let data114 = data110.base;
+const _errs246 = errors;
+const _errs247 = errors;
+if(errors === _errs247){
+if(typeof data114 === "string"){
+if(data114.length > 250 && func2(data114) > 250){
+validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
-var valid61 = _errs245 === errors;
+else {
+if(data114.length < 1){
+validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern70.test(data114)){
+validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid61 = _errs246 === errors;
 }
 else {
 var valid61 = true;
 }
 if(valid61){
 if(data110.isNew !== undefined){
-const _errs247 = errors;
+const _errs249 = errors;
 if(typeof data110.isNew !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/isNew",schemaPath:"#/properties/pull_request.proposed/properties/isNew/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid61 = _errs247 === errors;
+var valid61 = _errs249 === errors;
 }
 else {
 var valid61 = true;
@@ -9447,8 +9493,8 @@ var valid0 = true;
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
 let data116 = data["mcp_server.changed"];
-const _errs249 = errors;
-if(errors === _errs249){
+const _errs251 = errors;
+if(errors === _errs251){
 if(data116 && typeof data116 == "object" && !Array.isArray(data116)){
 let missing26;
 if((data116.name === undefined) && (missing26 = "name")){
@@ -9458,8 +9504,8 @@ return false;
 else {
 if(data116.name !== undefined){
 let data117 = data116.name;
-const _errs252 = errors;
-if(errors === _errs252){
+const _errs254 = errors;
+if(errors === _errs254){
 if(typeof data117 === "string"){
 if(data117.length > 64 && func2(data117) > 64){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -9471,7 +9517,7 @@ validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schem
 return false;
 }
 else {
-if(!pattern70.test(data117)){
+if(!pattern72.test(data117)){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -9491,7 +9537,7 @@ validate71.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath
 return false;
 }
 }
-var valid0 = _errs249 === errors;
+var valid0 = _errs251 === errors;
 }
 else {
 var valid0 = true;
@@ -9499,8 +9545,8 @@ var valid0 = true;
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
 let data118 = data["mcp_server.deleted"];
-const _errs254 = errors;
-if(errors === _errs254){
+const _errs256 = errors;
+if(errors === _errs256){
 if(data118 && typeof data118 == "object" && !Array.isArray(data118)){
 let missing27;
 if((data118.name === undefined) && (missing27 = "name")){
@@ -9510,8 +9556,8 @@ return false;
 else {
 if(data118.name !== undefined){
 let data119 = data118.name;
-const _errs257 = errors;
-if(errors === _errs257){
+const _errs259 = errors;
+if(errors === _errs259){
 if(typeof data119 === "string"){
 if(data119.length > 64 && func2(data119) > 64){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -9523,7 +9569,7 @@ validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schem
 return false;
 }
 else {
-if(!pattern70.test(data119)){
+if(!pattern72.test(data119)){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -9543,44 +9589,17 @@ validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath
 return false;
 }
 }
-var valid0 = _errs254 === errors;
+var valid0 = _errs256 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["room.changed"] !== undefined){
-const _errs259 = errors;
+const _errs261 = errors;
 if(!(validate86(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
 vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs259 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs260 = errors;
-if(!(validate86(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs260 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.created"] !== undefined){
-let data122 = data["api_key.created"];
-const _errs261 = errors;
-if(errors === _errs261){
-if(!(data122 && typeof data122 == "object" && !Array.isArray(data122))){
-validate71.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs261 === errors;
 }
@@ -9588,12 +9607,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data123 = data["api_key.changed"];
+if(data["room.deleted"] !== undefined){
+const _errs262 = errors;
+if(!(validate86(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs262 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.created"] !== undefined){
+let data122 = data["api_key.created"];
 const _errs263 = errors;
 if(errors === _errs263){
-if(!(data123 && typeof data123 == "object" && !Array.isArray(data123))){
-validate71.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data122 && typeof data122 == "object" && !Array.isArray(data122))){
+validate71.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9603,12 +9634,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data124 = data["api_key.rotated"];
+if(data["api_key.changed"] !== undefined){
+let data123 = data["api_key.changed"];
 const _errs265 = errors;
 if(errors === _errs265){
-if(!(data124 && typeof data124 == "object" && !Array.isArray(data124))){
-validate71.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data123 && typeof data123 == "object" && !Array.isArray(data123))){
+validate71.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9618,12 +9649,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data125 = data["api_key.deleted"];
+if(data["api_key.rotated"] !== undefined){
+let data124 = data["api_key.rotated"];
 const _errs267 = errors;
 if(errors === _errs267){
-if(!(data125 && typeof data125 == "object" && !Array.isArray(data125))){
-validate71.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data124 && typeof data124 == "object" && !Array.isArray(data124))){
+validate71.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9633,12 +9664,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.created"] !== undefined){
-let data126 = data["role.created"];
+if(data["api_key.deleted"] !== undefined){
+let data125 = data["api_key.deleted"];
 const _errs269 = errors;
 if(errors === _errs269){
-if(!(data126 && typeof data126 == "object" && !Array.isArray(data126))){
-validate71.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data125 && typeof data125 == "object" && !Array.isArray(data125))){
+validate71.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9648,12 +9679,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.changed"] !== undefined){
-let data127 = data["role.changed"];
+if(data["role.created"] !== undefined){
+let data126 = data["role.created"];
 const _errs271 = errors;
 if(errors === _errs271){
-if(!(data127 && typeof data127 == "object" && !Array.isArray(data127))){
-validate71.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data126 && typeof data126 == "object" && !Array.isArray(data126))){
+validate71.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9663,12 +9694,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.deleted"] !== undefined){
-let data128 = data["role.deleted"];
+if(data["role.changed"] !== undefined){
+let data127 = data["role.changed"];
 const _errs273 = errors;
 if(errors === _errs273){
-if(!(data128 && typeof data128 == "object" && !Array.isArray(data128))){
-validate71.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data127 && typeof data127 == "object" && !Array.isArray(data127))){
+validate71.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9678,11 +9709,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.dead"] !== undefined){
+if(data["role.deleted"] !== undefined){
+let data128 = data["role.deleted"];
 const _errs275 = errors;
-if(!(validate102(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
-errors = vErrors.length;
+if(errors === _errs275){
+if(!(data128 && typeof data128 == "object" && !Array.isArray(data128))){
+validate71.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs275 === errors;
 }
@@ -9690,21 +9724,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs276 = errors;
-if(!(validate102(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs276 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.retried"] !== undefined){
+if(data["job.dead"] !== undefined){
 const _errs277 = errors;
-if(!(validate102(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+if(!(validate102(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
 vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
 errors = vErrors.length;
 }
@@ -9714,14 +9736,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data132 = data["sign_in_provider.created"];
+if(data["job.cancelled"] !== undefined){
 const _errs278 = errors;
-if(errors === _errs278){
-if(!(data132 && typeof data132 == "object" && !Array.isArray(data132))){
-validate71.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate102(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs278 === errors;
 }
@@ -9729,12 +9748,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data133 = data["sign_in_provider.changed"];
+if(data["job.retried"] !== undefined){
+const _errs279 = errors;
+if(!(validate102(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs279 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.created"] !== undefined){
+let data132 = data["sign_in_provider.created"];
 const _errs280 = errors;
 if(errors === _errs280){
-if(!(data133 && typeof data133 == "object" && !Array.isArray(data133))){
-validate71.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data132 && typeof data132 == "object" && !Array.isArray(data132))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9744,12 +9775,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data134 = data["sign_in_provider.deleted"];
+if(data["sign_in_provider.changed"] !== undefined){
+let data133 = data["sign_in_provider.changed"];
 const _errs282 = errors;
 if(errors === _errs282){
-if(!(data134 && typeof data134 == "object" && !Array.isArray(data134))){
-validate71.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data133 && typeof data133 == "object" && !Array.isArray(data133))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9759,11 +9790,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.changed"] !== undefined){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data134 = data["sign_in_provider.deleted"];
 const _errs284 = errors;
-if(!(validate86(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
+if(errors === _errs284){
+if(!(data134 && typeof data134 == "object" && !Array.isArray(data134))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs284 === errors;
 }
@@ -9771,13 +9805,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs286 = errors;
+if(!(validate86(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs286 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.deleted"] !== undefined){
-const _errs285 = errors;
+const _errs287 = errors;
 if(!(validate86(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
 vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs285 === errors;
+var valid0 = _errs287 === errors;
 }
 else {
 var valid0 = true;
@@ -9785,8 +9831,8 @@ var valid0 = true;
 if(valid0){
 if(data["credential.key_rotated"] !== undefined){
 let data137 = data["credential.key_rotated"];
-const _errs286 = errors;
-if(errors === _errs286){
+const _errs288 = errors;
+if(errors === _errs288){
 if(data137 && typeof data137 == "object" && !Array.isArray(data137)){
 let missing28;
 if(((data137.keyId === undefined) && (missing28 = "keyId")) || ((data137.count === undefined) && (missing28 = "count"))){
@@ -9796,9 +9842,9 @@ return false;
 else {
 if(data137.keyId !== undefined){
 let data138 = data137.keyId;
-const _errs288 = errors;
-const _errs289 = errors;
-if(errors === _errs289){
+const _errs290 = errors;
+const _errs291 = errors;
+if(errors === _errs291){
 if(typeof data138 === "string"){
 if(data138.length > 64 && func2(data138) > 64){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -9816,21 +9862,21 @@ validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",
 return false;
 }
 }
-var valid67 = _errs288 === errors;
+var valid69 = _errs290 === errors;
 }
 else {
-var valid67 = true;
+var valid69 = true;
 }
-if(valid67){
+if(valid69){
 if(data137.count !== undefined){
 let data139 = data137.count;
-const _errs291 = errors;
-const _errs292 = errors;
+const _errs293 = errors;
+const _errs294 = errors;
 if(!(((typeof data139 == "number") && (!(data139 % 1) && !isNaN(data139))) && (isFinite(data139)))){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs292){
+if(errors === _errs294){
 if((typeof data139 == "number") && (isFinite(data139))){
 if(data139 < 0 || isNaN(data139)){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
@@ -9838,10 +9884,10 @@ return false;
 }
 }
 }
-var valid67 = _errs291 === errors;
+var valid69 = _errs293 === errors;
 }
 else {
-var valid67 = true;
+var valid69 = true;
 }
 }
 }
@@ -9851,7 +9897,7 @@ validate71.errors = [{instancePath:instancePath+"/credential.key_rotated",schema
 return false;
 }
 }
-var valid0 = _errs286 === errors;
+var valid0 = _errs288 === errors;
 }
 else {
 var valid0 = true;
@@ -9859,8 +9905,8 @@ var valid0 = true;
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
 let data140 = data["personal_credential.changed"];
-const _errs294 = errors;
-if(errors === _errs294){
+const _errs296 = errors;
+if(errors === _errs296){
 if(data140 && typeof data140 == "object" && !Array.isArray(data140)){
 let missing29;
 if((data140.name === undefined) && (missing29 = "name")){
@@ -9870,8 +9916,8 @@ return false;
 else {
 if(data140.name !== undefined){
 let data141 = data140.name;
-const _errs297 = errors;
-if(errors === _errs297){
+const _errs299 = errors;
+if(errors === _errs299){
 if(typeof data141 === "string"){
 if(data141.length > 100 && func2(data141) > 100){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
@@ -9903,7 +9949,7 @@ validate71.errors = [{instancePath:instancePath+"/personal_credential.changed",s
 return false;
 }
 }
-var valid0 = _errs294 === errors;
+var valid0 = _errs296 === errors;
 }
 else {
 var valid0 = true;
@@ -9911,8 +9957,8 @@ var valid0 = true;
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
 let data142 = data["personal_credential.deleted"];
-const _errs299 = errors;
-if(errors === _errs299){
+const _errs301 = errors;
+if(errors === _errs301){
 if(data142 && typeof data142 == "object" && !Array.isArray(data142)){
 let missing30;
 if((data142.name === undefined) && (missing30 = "name")){
@@ -9922,8 +9968,8 @@ return false;
 else {
 if(data142.name !== undefined){
 let data143 = data142.name;
-const _errs302 = errors;
-if(errors === _errs302){
+const _errs304 = errors;
+if(errors === _errs304){
 if(typeof data143 === "string"){
 if(data143.length > 100 && func2(data143) > 100){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
@@ -9955,7 +10001,7 @@ validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted",s
 return false;
 }
 }
-var valid0 = _errs299 === errors;
+var valid0 = _errs301 === errors;
 }
 else {
 var valid0 = true;
@@ -9963,8 +10009,8 @@ var valid0 = true;
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
 let data144 = data["personal_sign_in.started"];
-const _errs304 = errors;
-if(errors === _errs304){
+const _errs306 = errors;
+if(errors === _errs306){
 if(data144 && typeof data144 == "object" && !Array.isArray(data144)){
 let missing31;
 if((data144.agentType === undefined) && (missing31 = "agentType")){
@@ -9974,8 +10020,8 @@ return false;
 else {
 if(data144.agentType !== undefined){
 let data145 = data144.agentType;
-const _errs307 = errors;
-if(errors === _errs307){
+const _errs309 = errors;
+if(errors === _errs309){
 if(typeof data145 === "string"){
 if(data145.length > 64 && func2(data145) > 64){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -10007,7 +10053,7 @@ validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started",sche
 return false;
 }
 }
-var valid0 = _errs304 === errors;
+var valid0 = _errs306 === errors;
 }
 else {
 var valid0 = true;
@@ -10015,8 +10061,8 @@ var valid0 = true;
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
 let data146 = data["personal_sign_in.created"];
-const _errs309 = errors;
-if(errors === _errs309){
+const _errs311 = errors;
+if(errors === _errs311){
 if(data146 && typeof data146 == "object" && !Array.isArray(data146)){
 let missing32;
 if((data146.agentType === undefined) && (missing32 = "agentType")){
@@ -10026,8 +10072,8 @@ return false;
 else {
 if(data146.agentType !== undefined){
 let data147 = data146.agentType;
-const _errs312 = errors;
-if(errors === _errs312){
+const _errs314 = errors;
+if(errors === _errs314){
 if(typeof data147 === "string"){
 if(data147.length > 64 && func2(data147) > 64){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -10059,7 +10105,7 @@ validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created",sche
 return false;
 }
 }
-var valid0 = _errs309 === errors;
+var valid0 = _errs311 === errors;
 }
 else {
 var valid0 = true;
@@ -10067,8 +10113,8 @@ var valid0 = true;
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
 let data148 = data["personal_sign_in.deleted"];
-const _errs314 = errors;
-if(errors === _errs314){
+const _errs316 = errors;
+if(errors === _errs316){
 if(data148 && typeof data148 == "object" && !Array.isArray(data148)){
 let missing33;
 if((data148.agentType === undefined) && (missing33 = "agentType")){
@@ -10078,8 +10124,8 @@ return false;
 else {
 if(data148.agentType !== undefined){
 let data149 = data148.agentType;
-const _errs317 = errors;
-if(errors === _errs317){
+const _errs319 = errors;
+if(errors === _errs319){
 if(typeof data149 === "string"){
 if(data149.length > 64 && func2(data149) > 64){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
@@ -10111,7 +10157,7 @@ validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",sche
 return false;
 }
 }
-var valid0 = _errs314 === errors;
+var valid0 = _errs316 === errors;
 }
 else {
 var valid0 = true;
@@ -10119,25 +10165,10 @@ var valid0 = true;
 if(valid0){
 if(data["integration.connected"] !== undefined){
 let data150 = data["integration.connected"];
-const _errs319 = errors;
-if(errors === _errs319){
-if(!(data150 && typeof data150 == "object" && !Array.isArray(data150))){
-validate71.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs319 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.changed"] !== undefined){
-let data151 = data["integration.changed"];
 const _errs321 = errors;
 if(errors === _errs321){
-if(!(data151 && typeof data151 == "object" && !Array.isArray(data151))){
-validate71.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data150 && typeof data150 == "object" && !Array.isArray(data150))){
+validate71.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10147,12 +10178,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data152 = data["integration.disconnected"];
+if(data["integration.changed"] !== undefined){
+let data151 = data["integration.changed"];
 const _errs323 = errors;
 if(errors === _errs323){
-if(!(data152 && typeof data152 == "object" && !Array.isArray(data152))){
-validate71.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data151 && typeof data151 == "object" && !Array.isArray(data151))){
+validate71.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10162,11 +10193,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["issue.created"] !== undefined){
+if(data["integration.disconnected"] !== undefined){
+let data152 = data["integration.disconnected"];
 const _errs325 = errors;
-if(!(validate108(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
-errors = vErrors.length;
+if(errors === _errs325){
+if(!(data152 && typeof data152 == "object" && !Array.isArray(data152))){
+validate71.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs325 === errors;
 }
@@ -10174,21 +10208,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs326 = errors;
-if(!(validate108(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs326 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["pull_request.created"] !== undefined){
+if(data["issue.created"] !== undefined){
 const _errs327 = errors;
-if(!(validate108(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+if(!(validate108(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
 vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
 errors = vErrors.length;
 }
@@ -10198,14 +10220,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.created"] !== undefined){
-let data156 = data["webhook.created"];
+if(data["comment.created"] !== undefined){
 const _errs328 = errors;
-if(errors === _errs328){
-if(!(data156 && typeof data156 == "object" && !Array.isArray(data156))){
-validate71.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate108(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs328 === errors;
 }
@@ -10213,12 +10232,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data157 = data["webhook.changed"];
+if(data["pull_request.created"] !== undefined){
+const _errs329 = errors;
+if(!(validate108(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs329 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.created"] !== undefined){
+let data156 = data["webhook.created"];
 const _errs330 = errors;
 if(errors === _errs330){
-if(!(data157 && typeof data157 == "object" && !Array.isArray(data157))){
-validate71.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data156 && typeof data156 == "object" && !Array.isArray(data156))){
+validate71.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10228,12 +10259,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data158 = data["webhook.rotated"];
+if(data["webhook.changed"] !== undefined){
+let data157 = data["webhook.changed"];
 const _errs332 = errors;
 if(errors === _errs332){
-if(!(data158 && typeof data158 == "object" && !Array.isArray(data158))){
-validate71.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data157 && typeof data157 == "object" && !Array.isArray(data157))){
+validate71.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10243,10 +10274,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.disabled"] !== undefined){
-let data159 = data["webhook.disabled"];
+if(data["webhook.rotated"] !== undefined){
+let data158 = data["webhook.rotated"];
 const _errs334 = errors;
 if(errors === _errs334){
+if(!(data158 && typeof data158 == "object" && !Array.isArray(data158))){
+validate71.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs334 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.disabled"] !== undefined){
+let data159 = data["webhook.disabled"];
+const _errs336 = errors;
+if(errors === _errs336){
 if(data159 && typeof data159 == "object" && !Array.isArray(data159)){
 let missing34;
 if(((data159.reason === undefined) && (missing34 = "reason")) || ((data159.owner === undefined) && (missing34 = "owner"))){
@@ -10256,7 +10302,7 @@ return false;
 else {
 if(data159.reason !== undefined){
 let data160 = data159.reason;
-const _errs336 = errors;
+const _errs338 = errors;
 if(typeof data160 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
@@ -10265,17 +10311,17 @@ if(!((data160 === "gone") || (data160 === "failing"))){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema115.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid80 = _errs336 === errors;
+var valid82 = _errs338 === errors;
 }
 else {
-var valid80 = true;
+var valid82 = true;
 }
-if(valid80){
+if(valid82){
 if(data159.owner !== undefined){
 let data161 = data159.owner;
-const _errs338 = errors;
-const _errs339 = errors;
-if(errors === _errs339){
+const _errs340 = errors;
+const _errs341 = errors;
+if(errors === _errs341){
 if(typeof data161 === "string"){
 if(data161.length > 255 && func2(data161) > 255){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
@@ -10293,10 +10339,10 @@ validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schema
 return false;
 }
 }
-var valid80 = _errs338 === errors;
+var valid82 = _errs340 === errors;
 }
 else {
-var valid80 = true;
+var valid82 = true;
 }
 }
 }
@@ -10306,7 +10352,7 @@ validate71.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs334 === errors;
+var valid0 = _errs336 === errors;
 }
 else {
 var valid0 = true;
@@ -10314,25 +10360,10 @@ var valid0 = true;
 if(valid0){
 if(data["webhook.tested"] !== undefined){
 let data162 = data["webhook.tested"];
-const _errs341 = errors;
-if(errors === _errs341){
-if(!(data162 && typeof data162 == "object" && !Array.isArray(data162))){
-validate71.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs341 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.deleted"] !== undefined){
-let data163 = data["webhook.deleted"];
 const _errs343 = errors;
 if(errors === _errs343){
-if(!(data163 && typeof data163 == "object" && !Array.isArray(data163))){
-validate71.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data162 && typeof data162 == "object" && !Array.isArray(data162))){
+validate71.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10342,10 +10373,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credits.granted"] !== undefined){
-let data164 = data["credits.granted"];
+if(data["webhook.deleted"] !== undefined){
+let data163 = data["webhook.deleted"];
 const _errs345 = errors;
 if(errors === _errs345){
+if(!(data163 && typeof data163 == "object" && !Array.isArray(data163))){
+validate71.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs345 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credits.granted"] !== undefined){
+let data164 = data["credits.granted"];
+const _errs347 = errors;
+if(errors === _errs347){
 if(data164 && typeof data164 == "object" && !Array.isArray(data164)){
 let missing35;
 if((data164.amount === undefined) && (missing35 = "amount")){
@@ -10355,8 +10401,8 @@ return false;
 else {
 if(data164.amount !== undefined){
 let data165 = data164.amount;
-const _errs348 = errors;
-if(errors === _errs348){
+const _errs350 = errors;
+if(errors === _errs350){
 if(typeof data165 === "string"){
 if(!pattern4.test(data165)){
 validate71.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
@@ -10376,7 +10422,7 @@ validate71.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs345 === errors;
+var valid0 = _errs347 === errors;
 }
 else {
 var valid0 = true;
@@ -10384,14 +10430,14 @@ var valid0 = true;
 if(valid0){
 if(data["budget.changed"] !== undefined){
 let data166 = data["budget.changed"];
-const _errs350 = errors;
-if(errors === _errs350){
+const _errs352 = errors;
+if(errors === _errs352){
 if(!(data166 && typeof data166 == "object" && !Array.isArray(data166))){
 validate71.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs350 === errors;
+var valid0 = _errs352 === errors;
 }
 else {
 var valid0 = true;
@@ -10399,8 +10445,8 @@ var valid0 = true;
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
 let data167 = data["budget.exceeded"];
-const _errs352 = errors;
-if(errors === _errs352){
+const _errs354 = errors;
+if(errors === _errs354){
 if(data167 && typeof data167 == "object" && !Array.isArray(data167)){
 let missing36;
 if((data167.period === undefined) && (missing36 = "period")){
@@ -10426,7 +10472,7 @@ validate71.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs352 === errors;
+var valid0 = _errs354 === errors;
 }
 else {
 var valid0 = true;
@@ -10434,25 +10480,10 @@ var valid0 = true;
 if(valid0){
 if(data["automation.created"] !== undefined){
 let data169 = data["automation.created"];
-const _errs356 = errors;
-if(errors === _errs356){
-if(!(data169 && typeof data169 == "object" && !Array.isArray(data169))){
-validate71.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs356 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.changed"] !== undefined){
-let data170 = data["automation.changed"];
 const _errs358 = errors;
 if(errors === _errs358){
-if(!(data170 && typeof data170 == "object" && !Array.isArray(data170))){
-validate71.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data169 && typeof data169 == "object" && !Array.isArray(data169))){
+validate71.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10462,12 +10493,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.paused"] !== undefined){
-let data171 = data["automation.paused"];
+if(data["automation.changed"] !== undefined){
+let data170 = data["automation.changed"];
 const _errs360 = errors;
 if(errors === _errs360){
-if(!(data171 && typeof data171 == "object" && !Array.isArray(data171))){
-validate71.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data170 && typeof data170 == "object" && !Array.isArray(data170))){
+validate71.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10477,12 +10508,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.resumed"] !== undefined){
-let data172 = data["automation.resumed"];
+if(data["automation.paused"] !== undefined){
+let data171 = data["automation.paused"];
 const _errs362 = errors;
 if(errors === _errs362){
-if(!(data172 && typeof data172 == "object" && !Array.isArray(data172))){
-validate71.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data171 && typeof data171 == "object" && !Array.isArray(data171))){
+validate71.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10492,12 +10523,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.deleted"] !== undefined){
-let data173 = data["automation.deleted"];
+if(data["automation.resumed"] !== undefined){
+let data172 = data["automation.resumed"];
 const _errs364 = errors;
 if(errors === _errs364){
-if(!(data173 && typeof data173 == "object" && !Array.isArray(data173))){
-validate71.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data172 && typeof data172 == "object" && !Array.isArray(data172))){
+validate71.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10507,10 +10538,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.created"] !== undefined){
-let data174 = data["automation_run.created"];
+if(data["automation.deleted"] !== undefined){
+let data173 = data["automation.deleted"];
 const _errs366 = errors;
 if(errors === _errs366){
+if(!(data173 && typeof data173 == "object" && !Array.isArray(data173))){
+validate71.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs366 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.created"] !== undefined){
+let data174 = data["automation_run.created"];
+const _errs368 = errors;
+if(errors === _errs368){
 if(data174 && typeof data174 == "object" && !Array.isArray(data174)){
 let missing37;
 if(((data174.runId === undefined) && (missing37 = "runId")) || ((data174.cause === undefined) && (missing37 = "cause"))){
@@ -10520,12 +10566,12 @@ return false;
 else {
 if(data174.runId !== undefined){
 let data175 = data174.runId;
-const _errs368 = errors;
-const _errs369 = errors;
+const _errs370 = errors;
+const _errs371 = errors;
 if(typeof data175 === "string"){
 func3(data175, data174, "runId");
 }
-if(errors === _errs369){
+if(errors === _errs371){
 if(typeof data175 === "string"){
 if(!pattern0.test(data175)){
 validate71.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
@@ -10537,27 +10583,27 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.created/runId",
 return false;
 }
 }
-var valid85 = _errs368 === errors;
+var valid87 = _errs370 === errors;
 }
 else {
-var valid85 = true;
+var valid87 = true;
 }
-if(valid85){
+if(valid87){
 if(data174.cause !== undefined){
 let data176 = data174.cause;
-const _errs371 = errors;
+const _errs373 = errors;
 if(typeof data176 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((data176 === "schedule") || (data176 === "interval")) || (data176 === "event")) || (data176 === "webhook")) || (data176 === "user"))){
-validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema191.enum},message:"must be equal to one of the allowed values"}];
+validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema193.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid85 = _errs371 === errors;
+var valid87 = _errs373 === errors;
 }
 else {
-var valid85 = true;
+var valid87 = true;
 }
 }
 }
@@ -10567,31 +10613,31 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.created",schema
 return false;
 }
 }
-var valid0 = _errs366 === errors;
+var valid0 = _errs368 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.started"] !== undefined){
-const _errs374 = errors;
+const _errs376 = errors;
 if(!(validate112(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs374 === errors;
+var valid0 = _errs376 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.waiting"] !== undefined){
-const _errs375 = errors;
+const _errs377 = errors;
 if(!(validate112(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs375 === errors;
+var valid0 = _errs377 === errors;
 }
 else {
 var valid0 = true;
@@ -10599,8 +10645,8 @@ var valid0 = true;
 if(valid0){
 if(data["automation_run.decided"] !== undefined){
 let data179 = data["automation_run.decided"];
-const _errs376 = errors;
-if(errors === _errs376){
+const _errs378 = errors;
+if(errors === _errs378){
 if(data179 && typeof data179 == "object" && !Array.isArray(data179)){
 let missing38;
 if(((data179.runId === undefined) && (missing38 = "runId")) || ((data179.approved === undefined) && (missing38 = "approved"))){
@@ -10610,12 +10656,12 @@ return false;
 else {
 if(data179.runId !== undefined){
 let data180 = data179.runId;
-const _errs378 = errors;
-const _errs379 = errors;
+const _errs380 = errors;
+const _errs381 = errors;
 if(typeof data180 === "string"){
 func3(data180, data179, "runId");
 }
-if(errors === _errs379){
+if(errors === _errs381){
 if(typeof data180 === "string"){
 if(!pattern0.test(data180)){
 validate71.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
@@ -10627,22 +10673,22 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.decided/runId",
 return false;
 }
 }
-var valid88 = _errs378 === errors;
+var valid90 = _errs380 === errors;
 }
 else {
-var valid88 = true;
+var valid90 = true;
 }
-if(valid88){
+if(valid90){
 if(data179.approved !== undefined){
-const _errs381 = errors;
+const _errs383 = errors;
 if(typeof data179.approved !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid88 = _errs381 === errors;
+var valid90 = _errs383 === errors;
 }
 else {
-var valid88 = true;
+var valid90 = true;
 }
 }
 }
@@ -10652,19 +10698,19 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.decided",schema
 return false;
 }
 }
-var valid0 = _errs376 === errors;
+var valid0 = _errs378 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs383 = errors;
+const _errs385 = errors;
 if(!(validate112(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs383 === errors;
+var valid0 = _errs385 === errors;
 }
 else {
 var valid0 = true;
@@ -10672,8 +10718,8 @@ var valid0 = true;
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
 let data183 = data["automation_run.failed"];
-const _errs384 = errors;
-if(errors === _errs384){
+const _errs386 = errors;
+if(errors === _errs386){
 if(data183 && typeof data183 == "object" && !Array.isArray(data183)){
 let missing39;
 if(((data183.runId === undefined) && (missing39 = "runId")) || ((data183.code === undefined) && (missing39 = "code"))){
@@ -10683,12 +10729,12 @@ return false;
 else {
 if(data183.runId !== undefined){
 let data184 = data183.runId;
-const _errs386 = errors;
-const _errs387 = errors;
+const _errs388 = errors;
+const _errs389 = errors;
 if(typeof data184 === "string"){
 func3(data184, data183, "runId");
 }
-if(errors === _errs387){
+if(errors === _errs389){
 if(typeof data184 === "string"){
 if(!pattern0.test(data184)){
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
@@ -10700,15 +10746,15 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.failed/runId",s
 return false;
 }
 }
-var valid90 = _errs386 === errors;
+var valid92 = _errs388 === errors;
 }
 else {
-var valid90 = true;
+var valid92 = true;
 }
-if(valid90){
+if(valid92){
 if(data183.code !== undefined){
 let data185 = data183.code;
-const _errs389 = errors;
+const _errs391 = errors;
 if(typeof data185 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
@@ -10717,10 +10763,10 @@ if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data185 === "IN
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid90 = _errs389 === errors;
+var valid92 = _errs391 === errors;
 }
 else {
-var valid90 = true;
+var valid92 = true;
 }
 }
 }
@@ -10730,40 +10776,16 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.failed",schemaP
 return false;
 }
 }
-var valid0 = _errs384 === errors;
+var valid0 = _errs386 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs392 = errors;
+const _errs394 = errors;
 if(!(validate112(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs392 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.created"] !== undefined){
-const _errs393 = errors;
-if(!(validate117(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
-vErrors = vErrors === null ? validate117.errors : vErrors.concat(validate117.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs393 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.completed"] !== undefined){
-const _errs394 = errors;
-if(!(validate119(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
-vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs394 === errors;
@@ -10772,14 +10794,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.failed"] !== undefined){
-let data189 = data["export.failed"];
+if(data["export.created"] !== undefined){
 const _errs395 = errors;
-if(errors === _errs395){
-if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
-validate71.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate117(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
+vErrors = vErrors === null ? validate117.errors : vErrors.concat(validate117.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs395 === errors;
 }
@@ -10787,10 +10806,37 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["import.created"] !== undefined){
-let data190 = data["import.created"];
+if(data["export.completed"] !== undefined){
+const _errs396 = errors;
+if(!(validate119(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
+vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs396 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.failed"] !== undefined){
+let data189 = data["export.failed"];
 const _errs397 = errors;
 if(errors === _errs397){
+if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
+validate71.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs397 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["import.created"] !== undefined){
+let data190 = data["import.created"];
+const _errs399 = errors;
+if(errors === _errs399){
 if(data190 && typeof data190 == "object" && !Array.isArray(data190)){
 let missing40;
 if(((data190.fileId === undefined) && (missing40 = "fileId")) || ((data190.dryRun === undefined) && (missing40 = "dryRun"))){
@@ -10800,12 +10846,12 @@ return false;
 else {
 if(data190.fileId !== undefined){
 let data191 = data190.fileId;
-const _errs399 = errors;
-const _errs400 = errors;
+const _errs401 = errors;
+const _errs402 = errors;
 if(typeof data191 === "string"){
 func3(data191, data190, "fileId");
 }
-if(errors === _errs400){
+if(errors === _errs402){
 if(typeof data191 === "string"){
 if(!pattern0.test(data191)){
 validate71.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
@@ -10817,22 +10863,22 @@ validate71.errors = [{instancePath:instancePath+"/import.created/fileId",schemaP
 return false;
 }
 }
-var valid93 = _errs399 === errors;
+var valid95 = _errs401 === errors;
 }
 else {
-var valid93 = true;
+var valid95 = true;
 }
-if(valid93){
+if(valid95){
 if(data190.dryRun !== undefined){
-const _errs402 = errors;
+const _errs404 = errors;
 if(typeof data190.dryRun !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid93 = _errs402 === errors;
+var valid95 = _errs404 === errors;
 }
 else {
-var valid93 = true;
+var valid95 = true;
 }
 }
 }
@@ -10842,19 +10888,19 @@ validate71.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/
 return false;
 }
 }
-var valid0 = _errs397 === errors;
+var valid0 = _errs399 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs404 = errors;
+const _errs406 = errors;
 if(!(validate119(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs404 === errors;
+var valid0 = _errs406 === errors;
 }
 else {
 var valid0 = true;
@@ -10862,14 +10908,14 @@ var valid0 = true;
 if(valid0){
 if(data["import.failed"] !== undefined){
 let data194 = data["import.failed"];
-const _errs405 = errors;
-if(errors === _errs405){
+const _errs407 = errors;
+if(errors === _errs407){
 if(!(data194 && typeof data194 == "object" && !Array.isArray(data194))){
 validate71.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs405 === errors;
+var valid0 = _errs407 === errors;
 }
 else {
 var valid0 = true;
@@ -11007,8 +11053,8 @@ return errors === 0;
 }
 
 export const PushMessage = validate122;
-const schema203 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
-const schema204 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
+const schema205 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
+const schema206 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
 
 function validate122(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PushMessage" */;
@@ -11247,15 +11293,15 @@ return errors === 0;
 }
 
 export const RoomsFile = validate123;
-const schema205 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
-const schema206 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
-const schema207 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
-const schema208 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
-const schema209 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
-const schema210 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
-const schema225 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
-const schema226 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
-const schema211 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
+const schema207 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
+const schema208 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
+const schema209 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
+const schema210 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
+const schema211 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
+const schema212 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
+const schema227 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
+const schema228 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
+const schema213 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
 
 function validate125(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11307,9 +11353,9 @@ validate125.errors = vErrors;
 return errors === 0;
 }
 
-const schema213 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema214 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
-const pattern87 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
+const schema215 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema216 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const pattern89 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
 
 function validate127(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11339,7 +11385,7 @@ validate127.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://pro
 return false;
 }
 else {
-if(!pattern87.test(data0)){
+if(!pattern89.test(data0)){
 validate127.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
@@ -11367,9 +11413,9 @@ validate127.errors = vErrors;
 return errors === 0;
 }
 
-const schema215 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
-const schema216 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
-const schema219 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
+const schema217 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
+const schema218 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
+const schema221 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
 
 function validate130(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11398,7 +11444,7 @@ validate130.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://prot
 return false;
 }
 else {
-if(!pattern87.test(data0)){
+if(!pattern89.test(data0)){
 validate130.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
@@ -11571,10 +11617,10 @@ validate129.errors = vErrors;
 return errors === 0;
 }
 
-const schema220 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
-const schema221 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
-const schema224 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
-const pattern91 = new RegExp("^[A-Za-z0-9._:/-]*$");
+const schema222 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema223 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
+const schema226 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const pattern93 = new RegExp("^[A-Za-z0-9._:/-]*$");
 
 function validate134(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11654,7 +11700,7 @@ validate134.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spe
 return false;
 }
 else {
-if(!pattern87.test(data2)){
+if(!pattern89.test(data2)){
 validate134.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
@@ -11701,7 +11747,7 @@ validate134.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec
 return false;
 }
 else {
-if(!pattern91.test(data3)){
+if(!pattern93.test(data3)){
 validate134.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9._:/-]*$\""}];
 return false;
 }
@@ -11788,7 +11834,7 @@ validate133.errors = vErrors;
 return errors === 0;
 }
 
-const pattern92 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$");
+const pattern94 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$");
 
 function validate124(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11887,7 +11933,7 @@ validate124.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec:
 return false;
 }
 if(!((data3 === "public") || (data3 === "private"))){
-validate124.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema210.enum},message:"must be equal to one of the allowed values"}];
+validate124.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema212.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs10 === errors;
@@ -12051,7 +12097,7 @@ const _errs26 = errors;
 const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data10 === "string"){
-if(!pattern92.test(data10)){
+if(!pattern94.test(data10)){
 validate124.errors = [{instancePath:instancePath+"/tenants/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$\""}];
 return false;
 }
@@ -12127,10 +12173,10 @@ return errors === 0;
 }
 
 export const ToAgentHost = validate138;
-const schema227 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"}],"$id":"spec://export/ToAgentHost"};
-const schema249 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
-const schema250 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its heartbeats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
-const schema228 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
+const schema229 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"}],"$id":"spec://export/ToAgentHost"};
+const schema251 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
+const schema252 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its heartbeats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
+const schema230 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
 
 function validate140(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12317,7 +12363,7 @@ validate139.errors = vErrors;
 return errors === 0;
 }
 
-const schema231 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
+const schema233 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
 
 function validate146(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12610,7 +12656,7 @@ validate148.errors = vErrors;
 return errors === 0;
 }
 
-const schema237 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
+const schema239 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
 
 function validate150(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12718,7 +12764,7 @@ validate150.errors = vErrors;
 return errors === 0;
 }
 
-const schema239 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
+const schema241 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
 
 function validate151(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12798,8 +12844,8 @@ validate151.errors = vErrors;
 return errors === 0;
 }
 
-const schema241 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
-const schema244 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
+const schema243 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
+const schema246 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
 
 function validate152(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13027,7 +13073,7 @@ validate152.errors = vErrors;
 return errors === 0;
 }
 
-const schema245 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
+const schema247 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
 
 function validate153(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13107,7 +13153,7 @@ validate153.errors = vErrors;
 return errors === 0;
 }
 
-const schema247 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
+const schema249 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
 
 function validate154(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13190,7 +13236,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!(((((((((((data0 === "start") || (data0 === "command")) || (data0 === "call")) || (data0 === "result")) || (data0 === "taken")) || (data0 === "committed")) || (data0 === "client")) || (data0 === "resume")) || (data0 === "discard")) || (data0 === "end")) || (data0 === "permit"))){
-validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema227.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema229.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -13368,7 +13414,7 @@ return errors === 0;
 }
 
 export const WebhookNotification = validate164;
-const schema251 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
+const schema253 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
 
 function validate164(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhookNotification" */;

@@ -28,7 +28,7 @@ import type {
   AutomationPatch,
   AutomationRunId,
   Budget,
-  Changes,
+  ChangedFilePage,
   Checkout,
   CommitReceipt,
   ContentHash,
@@ -701,7 +701,7 @@ export interface SessionChangesListInput {
   turnId?: TurnId;
 }
 
-export type SessionChangesListResult = { status: 200; body: Changes };
+export type SessionChangesListResult = { status: 200; body: ChangedFilePage };
 
 export interface SessionChangesDiffInput {
   sessionId: SessionId;

@@ -20,7 +20,7 @@ import {
   serializeAutomation,
   serializeAutomationPage,
   serializeBudget,
-  serializeChanges,
+  serializeChangedFilePage,
   serializeCheckout,
   serializeCommitReceipt,
   serializeCredential,
@@ -922,7 +922,7 @@ export const ROUTES: readonly RouteRow[] = [
     takesBytes: false,
     parameters: [{ name: "sessionId", wireName: "sessionId", in: "path" }, { name: "limit", wireName: "limit", in: "query" }, { name: "cursor", wireName: "cursor", in: "query" }, { name: "scope", wireName: "scope", in: "query" }, { name: "turnId", wireName: "turnId", in: "query" }],
     validators: { path: parameters.SessionChangesList_path, query: parameters.SessionChangesList_query },
-    serializers: { 200: serializeChanges },
+    serializers: { 200: serializeChangedFilePage },
     handle: (operations, input, call) => operations.sessionChanges.list(input as handler.SessionChangesListInput, call),
   },
   {

@@ -44,8 +44,8 @@ import type {
   Budget,
   ChangeTotals,
   ChangedFile,
+  ChangedFilePage,
   ChangedTurn,
-  Changes,
   Checkout,
   CheckpointCreated,
   CheckpointFailed,
@@ -669,7 +669,7 @@ export function serializeFolderPage(value: FolderPage): string {
   return "{\"items\":" + `[${value.items.map(serializeFolder).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
 
-export function serializeChanges(value: Changes): string {
+export function serializeChangedFilePage(value: ChangedFilePage): string {
   let json = "{\"items\":" + `[${value.items.map(serializeChangedFile).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + ",\"from\":" + JSON.stringify(value.from) + ",\"to\":" + JSON.stringify(value.to) + ",\"totals\":" + serializeChangeTotals(value.totals) + ",\"checkpoint\":" + JSON.stringify(value.checkpoint) + ",\"head\":" + (value.head === null ? "null" : JSON.stringify(value.head)) + ",\"hasUncommitted\":" + value.hasUncommitted + ",\"commits\":" + `[${value.commits.map(serializeCommitSummary).join(",")}]`;
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
   if (value.skipped !== undefined) json += ",\"skipped\":" + `[${value.skipped.map(serializeSkippedPath).join(",")}]`;

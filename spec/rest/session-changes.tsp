@@ -47,7 +47,7 @@ model CommitSummary {
 }
 
 /** A page of the files that differ between two trees, sorted by path. */
-model Changes {
+model ChangedFilePage {
   ...Page<ChangedFile>;
 
   /** Tree before the changes. */
@@ -199,7 +199,7 @@ interface SessionChanges {
 
     /** The turn. Required for the scope `turn`, and rejected for others. */
     @query turnId?: TurnId,
-  ): Changes | Problem;
+  ): ChangedFilePage | Problem;
 
   /** Returns the difference of one file. */
   @get

@@ -96,10 +96,10 @@ model PullRequestEntries {
     commit: GitObjectId;
 
     /** Branch with the changes. */
-    head: string;
+    head: GitReference;
 
     /** Branch that the changes are for. */
-    base: string;
+    base: GitReference;
 
     /** Whether the pull request was created, and not updated. */
     isNew: boolean;

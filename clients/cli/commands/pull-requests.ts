@@ -1,4 +1,4 @@
-import type { Changes, SessionPullRequest } from "#sdk";
+import type { ChangedFilePage, SessionPullRequest } from "#sdk";
 import { UsageError } from "../arguments.ts";
 import { CommandError, command } from "../command.ts";
 import { columns } from "../output.ts";
@@ -62,7 +62,7 @@ export const COMMANDS = [
 async function pushOf(
   sessionId: string,
   { commit, replaces }: { readonly commit?: string | undefined; readonly replaces?: string | undefined },
-  readChanges: () => PromiseLike<{ readonly body: Changes }>,
+  readChanges: () => PromiseLike<{ readonly body: ChangedFilePage }>,
 ): Promise<{ push: { commit: string; replaces?: string }; warning?: string }> {
   const lease = replaces === undefined ? {} : { replaces };
   if (commit !== undefined) return { push: { commit, ...lease } };

@@ -1,4 +1,4 @@
-import type { ChangedFile, Changes, DeliveryReceipt } from "#sdk";
+import type { ChangedFile, ChangedFilePage, DeliveryReceipt } from "#sdk";
 import { UsageError } from "../arguments.ts";
 import { CommandError, command } from "../command.ts";
 import { columns, printBody } from "../output.ts";
@@ -103,7 +103,7 @@ function shown(path: string): string {
   return harmless(/\p{Cc}/u.test(path) ? JSON.stringify(path) : path);
 }
 
-function table({ items, totals, commits, to }: Changes): string {
+function table({ items, totals, commits, to }: ChangedFilePage): string {
   const rowOf = ({ change, path, oldPath, additions, deletions, binary, mode, oldMode, uncommitted, hook }: ChangedFile) => {
     const kind = oldMode === undefined ? mode !== "file" && mode : `${oldMode} to ${mode}`;
     const notes = [kind, uncommitted && "uncommitted", hook && "hook"].filter(Boolean);
@@ -115,7 +115,7 @@ function table({ items, totals, commits, to }: Changes): string {
   return [columns(items.map(rowOf)), "", summary, ...log].join("\n");
 }
 
-function warningOf({ warning, skipped = [] }: Changes): { warning?: string } {
+function warningOf({ warning, skipped = [] }: ChangedFilePage): { warning?: string } {
   const lines = skipped.map(({ path, reason }) => `${shown(path)} is left out: it is ${reason === "size" ? "too large" : "a repository"}.`);
   if (warning !== undefined) lines.push(harmless(warning));
   return lines.length === 0 ? {} : { warning: lines.join("\n") };

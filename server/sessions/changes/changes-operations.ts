@@ -1,5 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import type { ChangedFile, Changes } from "../../../generated/gateway/types.ts";
+import type { ChangedFile, ChangedFilePage } from "../../../generated/gateway/types.ts";
 import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { paginate } from "../../core/request/paging.ts";
@@ -71,7 +71,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
       );
       const dirty = new Set(scope === "turn" ? [] : uncommitted.map(({ path }) => path));
       const warning = comparison.warnings.filter((text) => text !== undefined).join(" ");
-      const body: Changes = {
+      const body: ChangedFilePage = {
         items: items.map((file) => withFlags(file, dirty, hooksPath)),
         nextCursor,
         from,

@@ -128,3 +128,13 @@ test("a repository that lacks an object, or borrows from another one, gets no ch
   await expect(take()).rejects.toThrow("borrows objects");
   expect(await store.git.text(["for-each-ref"])).toBe("");
 });
+
+test("a damaged repository is not replaced if the store cannot supply the checkpoint", async () => {
+  const { sh, take, restore } = await repository(`${FIRST}; git branch other`);
+  const checkpoint = await take();
+  // Only the commits stay in the store.
+  sh(`cd ../store; git rev-list --all | git pack-objects -q ../kept; rm -f objects/pack/*; mv ../kept-* objects/pack
+    cd ../workspace; echo junk > .git/index`);
+  await expect(restore(checkpoint)).rejects.toThrow("The checkpoint is incomplete.");
+  expect(sh("git branch --list other")).toContain("other");
+});

@@ -57,6 +57,7 @@ export class Checkpoints {
   readonly #work = new SerialQueue();
   readonly #opening = new SerialQueue();
   readonly #known = new WeakMap<SessionRuntime, Known>();
+  readonly #stopped = new WeakMap<SessionRecord, SessionRuntime>();
   readonly #listeners: Listener[] = [];
 
   constructor(options: CheckpointsOptions) {
@@ -71,8 +72,11 @@ export class Checkpoints {
   /** Returns the store of a session, which it creates if necessary. */
   storeOf(tenantId: string, record: SessionRecord): Promise<CheckpointStore> {
     const { layout } = this.#options.storage;
-    const open = async () => CheckpointStore.open(resolve(layout.checkpoints(record.id)), await existingMirror(layout, tenantId, record));
-    return this.#opening.run(record.id, open);
+    return this.#opening.run(record.id, async () => {
+      // Opening would create the folder of the session again.
+      if (this.#stopped.get(record)?.deletion != null) throw sessionNotFound(record.id);
+      return CheckpointStore.open(resolve(layout.checkpoints(record.id)), await existingMirror(layout, tenantId, record));
+    });
   }
 
   /**
@@ -137,6 +141,8 @@ export class Checkpoints {
 
   /** Stops the checkpoints of a session that have begun. Resolves when nothing writes to its folder any more. */
   async stop(session: SessionRuntime): Promise<void> {
+    this.#stopped.set(session.record, session);
+    await this.#opening.run(session.record.id, async () => undefined);
     const known = this.#knownOf(session);
     known.stop.abort();
     known.stop = new AbortController();

@@ -4,7 +4,7 @@ import { withFolder } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, EMPTY_TREE } from "./checkpoint.ts";
 import { alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
-import { configVariables, Git, GitError } from "./git.ts";
+import { configVariables, expectSuccess, Git, GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { restoreLfsContent } from "./lfs-content.ts";
 import { restoreMerge } from "./merge-state.ts";
@@ -49,7 +49,7 @@ const COMMITTER = { GIT_COMMITTER_NAME: "Diminuendo", GIT_COMMITTER_EMAIL: "dimi
 
 /** See `Checkpoints.restore`. */
 export async function restoreCheckpoint(restore: Restore): Promise<boolean> {
-  const { place, isInPlace, signal } = restore;
+  const { place, store, checkpoint, isInPlace, signal } = restore;
   const hadConfig = (await statWorkspaceEntry(place.workspace, ".git/config"))?.isFile() === true;
   try {
     await attempt(restore);
@@ -59,6 +59,8 @@ export async function restoreCheckpoint(restore: Restore): Promise<boolean> {
     const { exitCode } = await repositoryOf(place).run(["fsck", "--connectivity-only", "--no-dangling"], { signal });
     if (exitCode === 0) throw error;
   }
+  // If the fault lies with the store or the mirror, the workspace has the only copy of its branches.
+  expectSuccess(await store.git.run(["rev-list", "--objects", "--quiet", checkpoint.id], { signal }), "The checkpoint is incomplete.");
   await removeTreeInside(place.workspace, ".git");
   await attempt(restore);
   return true;

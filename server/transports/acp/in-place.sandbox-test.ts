@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Changes } from "../../../generated/gateway/types.ts";
+import type { ChangedFilePage } from "../../../generated/gateway/types.ts";
 import { formOf, skillText, uploadSkill } from "../../features/skills/testing/skill-uploads.ts";
 import { createRepository, git, shellAgents } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
@@ -33,7 +33,7 @@ test("an agent in a user's project commits, but cannot change hooks or configura
   expect([await git(project, "rev-parse", "HEAD"), await git(project, "status", "--porcelain")]).toEqual([head, ""]);
 
   await client.runTurn(sessionId, "echo reviewed > reviewed");
-  const changes = (await (await gateway.request("GET", `/api/v1/sessions/${sessionId}/changes`)).json()) as Changes;
+  const changes = (await (await gateway.request("GET", `/api/v1/sessions/${sessionId}/changes`)).json()) as ChangedFilePage;
   expect(changes.items).toMatchObject([{ path: "reviewed" }]);
   const body = { message: "Reviewed", tree: changes.to };
   const receipt = await (await gateway.request("POST", `/api/v1/sessions/${sessionId}/commits`, { body })).json();

@@ -74,6 +74,8 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
     const { status, body } = await viewer.send(exampleRequest(endpoint, { sessionId }));
     const isAllowed = permission === null ? !forOperators : (PERMISSIONS_OF.viewer as readonly string[]).includes(permission);
     if (!isAllowed) expect(body, key).toMatchObject({ code: "FORBIDDEN", status: 403 });
+    // The workspace is no repository.
+    else if (key.startsWith("SessionChanges.")) expect(body, key).toMatchObject({ code: "INVALID_STATE" });
     // Only the session exists, and the example of a body may be incomplete.
     else expect(method !== "GET" ? [200, 400, 404] : path.includes("{") ? [200, 404] : [200], key).toContain(status);
   }

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { type Changes, type CommitDelivered, GatewayError, type Session } from "#sdk";
+import { type ChangedFilePage, type CommitDelivered, GatewayError, type Session } from "#sdk";
 import { CopyButton } from "../content/code-block.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { rest } from "../gateway/rest.ts";
@@ -18,7 +18,7 @@ type How = CommitDelivered["how"];
 interface DeliveryDialogProps {
   readonly session: Session;
   readonly how: How;
-  readonly reviewed: Changes;
+  readonly reviewed: ChangedFilePage;
   /** Opens the dialog for a commit. */
   readonly onCommit: () => void;
   readonly onClose: () => void;

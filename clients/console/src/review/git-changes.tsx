@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { type Changes, GatewayError, type Session } from "#sdk";
+import { type ChangedFilePage, GatewayError, type Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { Counts } from "../content/counts.tsx";
 import { visibleText } from "../content/visible-text.tsx";
@@ -108,7 +108,7 @@ export function GitChanges({ session, view, withoutGit }: GitChangesProps): JSX.
 }
 
 /** The commits of the changes, and what the changes may lack. */
-function Remarks({ changes: { commits, warning, skipped } }: { changes: Changes }): JSX.Element {
+function Remarks({ changes: { commits, warning, skipped } }: { changes: ChangedFilePage }): JSX.Element {
   return (
     <>
       {warning !== undefined && <p class="warning">{visibleText(warning)}</p>}

@@ -1,4 +1,4 @@
-import type { Changes, SessionPullRequest } from "#sdk";
+import type { ChangedFilePage, SessionPullRequest } from "#sdk";
 
 /** An action on the changes of a session. */
 export type Way = "commit" | "branch" | "merge" | "apply" | "push" | "pullRequest" | "patch";
@@ -10,7 +10,7 @@ interface Situation {
   /** Only in development mode does the gateway push to the remote of a folder. */
   readonly isDevMode: boolean;
   /** The changes of the whole branch. */
-  readonly changes: Pick<Changes, "head" | "hasUncommitted" | "commits" | "totals">;
+  readonly changes: Pick<ChangedFilePage, "head" | "hasUncommitted" | "commits" | "totals">;
   readonly pullRequest: Pick<SessionPullRequest, "state" | "commit"> | undefined;
   /** Whether HEAD was pushed, or brought to the folder. */
   readonly isDelivered: boolean;

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Changes, Session, SessionPullRequest } from "#sdk";
+import type { ChangedFilePage, Session, SessionPullRequest } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { addressOf } from "../page/router.ts";
 import { reviewText as text } from "../texts/review.ts";
@@ -14,7 +14,7 @@ import { withDetails } from "./with-details.ts";
 
 interface PullRequestDialogProps {
   readonly session: Session;
-  readonly reviewed: Changes;
+  readonly reviewed: ChangedFilePage;
   /** Opens the dialog for a commit. */
   readonly onCommit: () => void;
   readonly onClose: () => void;

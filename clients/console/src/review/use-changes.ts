@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Changes } from "#sdk";
+import type { ChangedFilePage } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { rest } from "../gateway/rest.ts";
 import { PAGE } from "../ui/use-lists.ts";
@@ -10,13 +10,13 @@ export type Scope = "branch" | "uncommitted" | `turn ${string}`;
 
 interface Review {
   readonly scope: Scope;
-  readonly shown: Changes;
+  readonly shown: ChangedFilePage;
   /** The changes of the whole branch; null for the scope of a turn. */
-  readonly branch: Changes | null;
+  readonly branch: ChangedFilePage | null;
 }
 
 /** Reads the changes of a session with at least `count` files, if it has that many. @throws GatewayError */
-export async function readChanges(sessionId: string, scope: Scope, count: number): Promise<Changes> {
+export async function readChanges(sessionId: string, scope: Scope, count: number): Promise<ChangedFilePage> {
   const compared =
     scope === "branch" || scope === "uncommitted" ? { scope } : { scope: "turn" as const, turnId: scope.slice("turn ".length) };
   const query = { sessionId, ...compared, limit: Math.min(count, PAGE) };

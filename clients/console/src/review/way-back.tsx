@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Changes, CommitReceipt, Session } from "#sdk";
+import type { ChangedFilePage, CommitReceipt, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
@@ -20,16 +20,16 @@ interface WayBackProps {
   readonly session: Session;
   readonly view: SessionView;
   /** The changes that the person sees. */
-  readonly shown: Changes;
+  readonly shown: ChangedFilePage;
   /** The changes of the whole branch. */
-  readonly branch: Changes;
+  readonly branch: ChangedFilePage;
   /** Called when the changes have to be loaded again. */
   readonly onChange: () => void;
 }
 
 /** An open dialog. It keeps the changes that were reviewed, even if the page loads newer ones behind it. */
 type Task =
-  | { readonly way: Exclude<Way, "patch">; readonly reviewed: Changes }
+  | { readonly way: Exclude<Way, "patch">; readonly reviewed: ChangedFilePage }
   | { readonly way: "hook"; readonly from: string; readonly to: string };
 
 /** The next step for the changes of a session as a button, and the other ones in a menu. */
@@ -112,7 +112,7 @@ export function WayBack({ session, view, shown, branch, onChange }: WayBackProps
   );
 }
 
-async function savePatch({ id: sessionId, name }: Session, { from, to }: Changes): Promise<void> {
+async function savePatch({ id: sessionId, name }: Session, { from, to }: ChangedFilePage): Promise<void> {
   const { body } = await rest.sessionChanges.patch({ sessionId, from, to });
   saveFile(await body.blob(), `${name}.patch`);
 }

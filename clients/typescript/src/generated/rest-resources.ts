@@ -30,7 +30,7 @@ import type {
   AutomationRunId,
   Budget,
   ChangedFile,
-  Changes,
+  ChangedFilePage,
   Checkout,
   CommitReceipt,
   ContentHash,
@@ -2603,8 +2603,8 @@ export class SessionChangesRest {
    *
    * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/changes`.
    */
-  list(input: SessionChangesListParams, options?: RequestOptions): RestPages<Changes, ChangedFile> {
-    return this.#rest.pages<Changes, ChangedFile>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes","body":"json","query":["limit","cursor","scope","turnId"]}, input, options);
+  list(input: SessionChangesListParams, options?: RequestOptions): RestPages<ChangedFilePage, ChangedFile> {
+    return this.#rest.pages<ChangedFilePage, ChangedFile>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes","body":"json","query":["limit","cursor","scope","turnId"]}, input, options);
   }
 
   /**

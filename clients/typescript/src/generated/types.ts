@@ -804,15 +804,8 @@ export interface ChangedFile {
   hook?: boolean;
 }
 
-/** New text of a queued turn. */
-export interface ChangedTurn {
-  turnId: TurnId;
-  /** The new prompt. */
-  text: Prompt;
-}
-
 /** A page of the files that differ between two trees, sorted by path. */
-export interface Changes {
+export interface ChangedFilePage {
   /** Items of this page. */
   items: ChangedFile[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
@@ -837,6 +830,13 @@ export interface Changes {
   skipped?: SkippedPath[];
   /** Reason why the changes may be outdated, for example a server that cannot be reached. */
   warning?: ErrorMessage;
+}
+
+/** New text of a queued turn. */
+export interface ChangedTurn {
+  turnId: TurnId;
+  /** The new prompt. */
+  text: Prompt;
 }
 
 /** State of the repository in a session's workspace. */
@@ -2939,9 +2939,9 @@ export interface JournalData {
     number: number;
     commit: GitObjectId;
     /** Branch with the changes. */
-    head: string;
+    head: GitReference;
     /** Branch that the changes are for. */
-    base: string;
+    base: GitReference;
     /** Whether the pull request was created, and not updated. */
     isNew: boolean;
   };

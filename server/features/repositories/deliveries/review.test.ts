@@ -1,7 +1,7 @@
 import { mkdir, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Changes, CommitReceipt, FileDiff } from "../../../../generated/gateway/types.ts";
+import type { ChangedFilePage, CommitReceipt, FileDiff } from "../../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { commitFiles, createRepository, GitServer } from "../../../test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
@@ -144,7 +144,7 @@ test("without a sandbox, a commit runs nothing that an agent without commands ma
     chmod +x .git/hooks/*; git config commit.gpgSign true
     for key in core.fsmonitor filter.x.clean gpg.program; do git config $key .git/hooks/pre-commit; done`,
   );
-  const changes = async () => (await gateway.request("GET", `/api/v1/sessions/${id}/changes`)).json() as Promise<Changes>;
+  const changes = async () => (await gateway.request("GET", `/api/v1/sessions/${id}/changes`)).json() as Promise<ChangedFilePage>;
   const body = { message: "First", tree: (await changes()).to, paths: ["a"] };
   expect((await gateway.request("POST", `/api/v1/sessions/${id}/commits`, { body })).status).toBe(200);
   const items = [{ uncommitted: true }, expect.not.objectContaining({ uncommitted: true }), { uncommitted: true }];

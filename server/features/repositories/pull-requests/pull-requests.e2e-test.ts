@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Changes, Job, NewRepository, Session, SessionPullRequest } from "../../../../generated/gateway/types.ts";
+import type { ChangedFilePage, Job, NewRepository, Session, SessionPullRequest } from "../../../../generated/gateway/types.ts";
 import {
   commitFiles,
   createRepository,
@@ -96,7 +96,7 @@ test(
     const { call, client, path, branch, commit, propose } = await begin(host);
     const colleague = await cloneOf(host);
     const expectEqual = async (paths: string[], replaces?: string) => {
-      const { head, items } = await call<Changes>("GET", `${path}/changes`);
+      const { head, items } = await call<ChangedFilePage>("GET", `${path}/changes`);
       expect(await propose({ commit: head, replaces })).toMatchObject({ number: 1, commit: head });
       await git(colleague, "fetch", "-q");
       expect((await git(colleague, "diff", "--name-only", `origin/main...origin/${branch}`)).split("\n")).toEqual(paths);
@@ -105,7 +105,7 @@ test(
     expect(await propose({ commit: await commit("true") })).toMatchObject({ code: "INVALID_STATE" });
     const one = await commit(add("one"));
     expect(await propose({ commit: one, base: "missing" })).toMatchObject({ code: "INVALID_MESSAGE", details: [{ path: "/body/base" }] });
-    const { checkpoint } = await call<Changes>("GET", `${path}/changes`);
+    const { checkpoint } = await call<ChangedFilePage>("GET", `${path}/changes`);
     expect(await propose({ commit: checkpoint })).toMatchObject({ code: "NOT_FOUND" });
     expect(await git(colleague, "ls-remote", "origin", branch)).toBe("");
 

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect } from "vitest";
-import type { Changes, ProblemDetails, SourceReference } from "../../../../../generated/gateway/types.ts";
+import type { ChangedFilePage, ProblemDetails, SourceReference } from "../../../../../generated/gateway/types.ts";
 import { registerRepository } from "../../../../test/fixtures/git-repository.ts";
 import { startClones } from "../../clones/testing/test-clones.ts";
 import { authorVariables } from "../../origins/user-git.ts";
@@ -22,8 +22,8 @@ export async function startReview(folder: string, source: Omit<SourceReference, 
   async function call<Body>(method: string, path: string, body?: object): Promise<Body & Partial<ProblemDetails>> {
     return (await gateway.request(method, url + path, body === undefined ? {} : { body })).json() as never;
   }
-  async function changes(query = ""): Promise<Changes> {
-    const answer = await call<Changes>("GET", `/changes?${query}`);
+  async function changes(query = ""): Promise<ChangedFilePage> {
+    const answer = await call<ChangedFilePage>("GET", `/changes?${query}`);
     expect(answer.code, JSON.stringify(answer)).toBeUndefined();
     return answer;
   }

@@ -57,7 +57,7 @@ from .types import (
     Budget,
     CatchUpPolicy,
     ChangedFile,
-    Changes,
+    ChangedFilePage,
     Checkout,
     ClientEventId,
     ClientId,
@@ -2235,7 +2235,7 @@ class SessionChangesOperations:
         cursor: Optional[Cursor] = None,
         scope: Optional[Literal["branch", "uncommitted", "turn"]] = None,
         turn_id: Optional[TurnId] = None,
-    ) -> Changes:
+    ) -> ChangedFilePage:
         """Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
 
         `GET /api/v1/sessions/{sessionId}/changes`. Requires `session:read`.
@@ -2267,7 +2267,7 @@ class SessionChangesOperations:
             ),
         )
         answer = await self._requester.request(request)
-        body: Changes = answer.body
+        body: ChangedFilePage = answer.body
         return body
 
     def list_all(

@@ -1899,14 +1899,6 @@ class ChangedFile(TypedDict):
     """True if the file is a git hook or configures hooks, and so may run on the machine of whoever checks it out. Absent otherwise."""
 
 
-class ChangedTurn(TypedDict):
-    """New text of a queued turn."""
-
-    turnId: TurnId
-    text: Prompt
-    """The new prompt."""
-
-
 class CommitSummary(TypedDict):
     """A commit of a session."""
 
@@ -1923,8 +1915,8 @@ class SkippedPath(TypedDict):
     """`size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule."""
 
 
-Changes = TypedDict(
-    "Changes",
+ChangedFilePage = TypedDict(
+    "ChangedFilePage",
     {
         "items": list[ChangedFile],
         "nextCursor": Optional[Cursor],
@@ -1941,6 +1933,14 @@ Changes = TypedDict(
     },
 )
 """A page of the files that differ between two trees, sorted by path."""
+
+
+class ChangedTurn(TypedDict):
+    """New text of a queued turn."""
+
+    turnId: TurnId
+    text: Prompt
+    """The new prompt."""
 
 
 class Checkout(TypedDict):
