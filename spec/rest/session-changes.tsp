@@ -167,15 +167,6 @@ model DeliveryReceipt {
   commit?: GitObjectId;
 }
 
-/** Parameters that name two trees of a session. */
-model TreeRange {
-  /** Tree before the changes. */
-  @query from: GitObjectId;
-
-  /** Tree with the changes. */
-  @query to: GitObjectId;
-}
-
 /** All endpoints fail with `INVALID_STATE` if the workspace is no git repository. */
 @route("/api/v1/sessions/{sessionId}/changes")
 @tag("Changes")
@@ -209,7 +200,12 @@ interface SessionChanges {
   @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.FILE_NOT_FOUND, ErrorCode.PATH_OUTSIDE_WORKSPACE, ErrorCode.INVALID_STATE)
   diff(
     @path sessionId: SessionId,
-    ...TreeRange,
+
+    /** Tree before the changes. */
+    @query from: GitObjectId,
+
+    /** Tree with the changes. */
+    @query to: GitObjectId,
 
     /** Path of the file. */
     @query @minLength(1) path: WorkspacePath,
@@ -224,7 +220,15 @@ interface SessionChanges {
   @permission(Permission.sessionRead)
   @sessionScoped
   @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE)
-  patch(@path sessionId: SessionId, ...TreeRange): Stream<"application/octet-stream"> | Problem;
+  patch(
+    @path sessionId: SessionId,
+
+    /** Tree before the changes. */
+    @query from: GitObjectId,
+
+    /** Tree with the changes. */
+    @query to: GitObjectId,
+  ): Stream<"application/octet-stream"> | Problem;
 }
 
 @route("/api/v1/sessions/{sessionId}")
