@@ -33,6 +33,6 @@ test.each([
 
 test("every command that help lists is one", () => {
   const commands = [...HELP.matchAll(/^\/([a-z]+)/gm)].map(([command]) => command);
-  expect(commands.length).toBe(7);
+  expect(commands.length).toBe(8);
   for (const command of commands) expect(readLine(`${command} something`).kind).toBe(command.slice(1));
 });

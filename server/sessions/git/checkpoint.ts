@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { SkippedPath } from "../../../generated/gateway/types.ts";
 import { isRecord } from "../../core/util/is-record.ts";
 import { parsedJson } from "../../core/util/parsed-json.ts";
@@ -32,7 +33,7 @@ export interface GitObject {
   readonly bytes: Buffer;
 }
 
-export const OBJECT_ID = /^[0-9a-f]{40}$/;
+export const OBJECT_ID = new RegExp(SCALARS.GitObjectId.pattern);
 export const EMPTY_TREE = "4b825dc642cb6eb9a060e54bf8d69288fbee4904";
 /** The time is fixed, so that equal states have equal IDs. */
 const AUTHOR = "Diminuendo <diminuendo@localhost> 1000000000 +0000";

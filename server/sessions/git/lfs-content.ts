@@ -3,6 +3,7 @@ import { createWriteStream, existsSync } from "node:fs";
 import { mkdir, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
+import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { namesIn } from "../../core/util/missing-files.ts";
 import { openContent } from "../../files/workspace/version-blobs.ts";
 import { copyToWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
@@ -34,7 +35,7 @@ export async function storeLfsContent(
 
 /** Gives a workspace the LFS content of its store. Returns false if that has none. */
 export async function restoreLfsContent(workspace: string, store: CheckpointStore, signal: AbortSignal): Promise<boolean> {
-  const hashes = (await namesIn(join(store.path, STORED_CONTENT))).filter((name) => /^[0-9a-f]{64}$/.test(name));
+  const hashes = (await namesIn(join(store.path, STORED_CONTENT))).filter((name) => new RegExp(SCALARS.ContentHash.pattern).test(name));
   for (const hash of hashes) {
     signal.throwIfAborted();
     if ((await statWorkspaceEntry(workspace, contentPath(hash))) !== null) continue;

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { removeTreeInside, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, openInside } from "../../files/workspace/workspace-path.ts";
-import type { Checkpoint } from "./checkpoint.ts";
+import { type Checkpoint, OBJECT_ID } from "./checkpoint.ts";
 import type { Git } from "./git.ts";
 import { fields, OWN_GIT, updateIndex } from "./work-tree.ts";
 
@@ -14,11 +14,11 @@ const CONFLICTS_INDEX = `${OWN_GIT}/conflicts`;
 /** Returns the commits that are being merged. */
 export async function mergingCommits(git: Git, workspace: string, signal: AbortSignal): Promise<string[]> {
   const file = await openInside(workspace, MERGE_HEAD).catch(nullIfOutside);
-  const named = (await file?.read(MAX_MERGE_HEAD_BYTES))?.toString().match(/^[0-9a-f]{40}$/gm) ?? [];
+  const named = (await file?.read(MAX_MERGE_HEAD_BYTES))?.toString().match(new RegExp(OBJECT_ID, "gm")) ?? [];
   if (named.length === 0) return [];
   // The file can name a tag, or an object that is gone.
   const input = named.map((id) => `${id}^{commit}\n`).join("");
-  return (await git.text(["cat-file", "--batch-check=%(objectname)"], { input, signal })).match(/^[0-9a-f]{40}$/gm) ?? [];
+  return (await git.text(["cat-file", "--batch-check=%(objectname)"], { input, signal })).match(new RegExp(OBJECT_ID, "gm")) ?? [];
 }
 
 /** Writes the tree `Checkpoint.conflicts`, and returns the output of git. */

@@ -1,5 +1,6 @@
 import type { SessionPullRequest } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
 import type { CodeHost, HostedPullRequest } from "./hosts/code-host.ts";
 
 /**
@@ -27,6 +28,6 @@ export async function withChecks(
  */
 export async function readAgain(host: CodeHost, known: SessionPullRequest, outdated?: string): Promise<SessionPullRequest> {
   const found = await host.read(known.number);
-  const isCurrent = found.commit !== null && /^[0-9a-f]{40}$/.test(found.commit) && (found.commit !== outdated || found.state !== "open");
+  const isCurrent = found.commit !== null && OBJECT_ID.test(found.commit) && (found.commit !== outdated || found.state !== "open");
   return withChecks(host, found, isCurrent ? found.commit : known.commit, known);
 }

@@ -40,7 +40,7 @@ async function begin(host: TestHost | null, other?: NewRepository) {
     /** Runs a command that commits, and returns the commit. */
     commit: async (command: string) => {
       const output = await runShell(client, session.id, `(${command}) 2>&1 && git rev-parse HEAD`);
-      expect(output).toMatch(/^[0-9a-f]{40}$/m);
+      expect(output).toMatch(/^[\da-f]{40}$/m);
       return output.slice(-40);
     },
     propose: (body: object) => call<SessionPullRequest>("PUT", `${path}/pull-request`, { title: "Review", ...body }),
