@@ -51,7 +51,7 @@ function exampleOf(type: string, sessionId: string): Record<string, unknown> {
 }
 
 /** Values that suit the parameters of endpoints. */
-const VALUES = ["a1", "1", "a1b2c3d4", "00000000-0000-4000-8000-000000000000", "0".repeat(64)];
+const VALUES = ["a1", "1", "a1b2c3d4", "00000000-0000-4000-8000-000000000000", "0".repeat(64), "0".repeat(40)];
 
 /** The first value that a parameter may have. */
 function parameterOf(schema: JsonSchema): string {

@@ -7,7 +7,7 @@ import { filesConflict, type Staging } from "./staging.ts";
 
 /** States of a session, as commits or checkpoints. */
 export interface States {
-  /** Those that were applied, newest first, and last the first checkpoint. */
+  /** Commits that were applied, newest first, and last the first checkpoint. */
   readonly bases: readonly string[];
   readonly target: string;
 }
