@@ -18,6 +18,9 @@ const RELATED = /\/rooms(\/\{roomId\})? \/(events|events\/-\/name|agents|agents\
 /** Endpoints that change the cluster or its leader, and must not be called on one in use. */
 const MEMBERSHIP = /cluster\/(join|transfer)$/;
 
+/** Registering a repository needs a folder or server that exists, and begins to copy it. */
+const REGISTRATION = /^POST .*\/repositories$/;
+
 /** Endpoints whose path has a signature, without which every request is rejected. */
 export const SIGNED = /\/links\//;
 
@@ -26,13 +29,14 @@ const LIFETIMES = /\/(expiresAt|ttlMs)$/;
 
 /** Returns true if a value at the limit of a field is always accepted and safe to send. */
 export function isLimitKnown(target: string, field: string): boolean {
-  if (RELATED.test(`${target} ${field}`) || SIGNED.test(target)) return false;
+  if (RELATED.test(`${target} ${field}`) || SIGNED.test(target) || REGISTRATION.test(target)) return false;
   return !GIVEN_BY_THE_SERVER.test(field) && !KNOWN_ONLY.test(`${target} ${field}`) && !MEMBERSHIP.test(target) && !LIFETIMES.test(field);
 }
 
 /** Changes a value so that it is not rejected for other reasons and has no lasting effect. */
 export function withoutEffect(value: Fields, field: string): Fields {
-  return withItsScope(withItsWork(withUnknownAgent(withOneRole(withoutExpiry(withoutCursor(value), field), field), field), field), field);
+  const steps = [withoutCursor, withoutExpiry, withOneRole, withOneRepository, withUnknownAgent, withItsWork, withItsScope];
+  return steps.reduce((changed, step) => step(changed, field), value);
 }
 
 /** The time in an example may have passed. */
@@ -46,6 +50,13 @@ function withOneRole(value: Fields, field: string): Fields {
   if (!("role" in value && "customRole" in value)) return value;
   const { role, customRole, ...others } = value;
   return field === "/customRole" ? { ...others, customRole } : { ...others, role };
+}
+
+/** A session or project has a repository of the GitHub integration or a registered one. */
+export function withOneRepository(value: Fields, field: string): Fields {
+  if (!("repository" in value && "source" in value)) return value;
+  const { repository, source, ...others } = value;
+  return field.startsWith("/source") ? { ...others, source } : { ...others, repository };
 }
 
 /** An automation has either a prompt or steps. */

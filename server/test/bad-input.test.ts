@@ -212,7 +212,8 @@ test("fields that nobody knows are passed over", async () => {
     const client = await gateway.connect();
     const sessionId = sessionProperty === null ? {} : { sessionId: await client.createSession() };
     const extra = { extra: { deep: [null] }, "": 1, sessionid: 7, constructor: "x", "a/b~c": true };
-    const answer = await client.ask({ ...fieldsOf(type), ...sessionId, ...extra, type });
+    // `source` excludes `repository`.
+    const answer = await client.ask({ ...fieldsOf(type), source: undefined, ...sessionId, ...extra, type });
     const code = ABOUT_NOTHING[type];
     expect(answer, type).toMatchObject(code === undefined ? { type: reply } : { type: "error", code });
   }

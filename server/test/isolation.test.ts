@@ -53,6 +53,7 @@ test("every endpoint answers another tenant's session like one that does not exi
   const { ada, sessionId } = await livedIn(gateway, agents);
   const eve = await gateway.connect(EVE);
   const before = await settled(gateway, ada, eve);
+  const hash = "0".repeat(40);
   const bodies: Record<string, unknown> = {
     update: { name: "Mine now" },
     runTurn: { text: "go" },
@@ -63,6 +64,17 @@ test("every endpoint answers another tenant's session like one that does not exi
     restoreFile: { path: "secret.txt", iteration: 1 },
     write: { url: "https://tickets.example.com/mcp" },
     createPullRequest: { title: "Mine now" },
+    create: { message: "Mine now", tree: hash },
+    deliver: { commit: hash },
+    push: { commit: hash },
+    propose: { commit: hash, title: "Mine now" },
+  };
+  const queries: Record<string, string[]> = {
+    SessionFiles: ["?path=secret.txt"],
+    SessionRewinds: [`?turnId=${randomUUID()}`],
+    events: ["", "?afterSeq=0"],
+    diff: [`?from=${hash}&to=${hash}&path=secret.txt`],
+    patch: [`?from=${hash}&to=${hash}`],
   };
   const about = GATEWAY.operations.filter(({ sessionParameter }) => sessionParameter !== null);
   expect(about.length).toBeGreaterThan(15);
@@ -76,7 +88,7 @@ test("every endpoint answers another tenant's session like one that does not exi
         .replace("{iteration}", "1")
         .replace("{hash}", "0".repeat(64))
         .replace("{name}", "tickets");
-      for (const query of name === "events" ? ["", "?afterSeq=0"] : resource === "SessionFiles" ? ["?path=secret.txt"] : [""]) {
+      for (const query of queries[resource] ?? queries[name] ?? [""]) {
         const response = await gateway.request(method, url + query, {
           token: EVE,
           ...(["POST", "PATCH", "PUT"].includes(method) ? { body: bodies[name] ?? {} } : {}),
