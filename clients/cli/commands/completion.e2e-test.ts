@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { UNBUNDLED_DIMINUENDO } from "../testing/bridge-process.ts";
 
+const SESSION_COMMANDS = "list create fork settings show export archive delete rewind changes commit deliver push pull-request".split(" ");
 const HAS_SHELL = (shell: string) => spawnSync(shell, ["-c", "true"]).status === 0;
 
 function script(shell: string): string {
@@ -19,10 +20,7 @@ function offered(...words: string[]): string[] {
 
 test.each([
   [["c"], ["chat", "concordance", "completion", "config", "credentials", "cluster"]],
-  [
-    ["sessions", ""],
-    ["list", "create", "settings", "show", "export", "archive", "delete"],
-  ],
+  [["sessions", ""], SESSION_COMMANDS],
   [["sessions", "export", "some-id", "--f"], ["--format"]],
   [
     ["sessions", "export", "some-id", "--format", ""],
@@ -50,11 +48,11 @@ test.runIf(HAS_SHELL("zsh"))("zsh offers commands, and the values of options", (
 
 test.runIf(HAS_SHELL("fish"))("fish offers commands, options and their values", () => {
   const ask = (line: string) =>
-    execFileSync("fish", ["--no-config", "-c", `${script("fish")}\ncomplete -C '${line}'`], { encoding: "utf8" })
+    execFileSync("fish", ["--no-config", "-c", `cat | source\ncomplete -C '${line}'`], { input: script("fish"), encoding: "utf8" })
       .trim()
       .split("\n")
       .map((choice) => choice.replace(/\t.*/, ""));
-  expect(ask("diminuendo sessions ").toSorted()).toEqual(["archive", "create", "delete", "export", "list", "settings", "show"]);
+  expect(ask("diminuendo sessions ").toSorted()).toEqual(SESSION_COMMANDS.toSorted());
   expect(ask("diminuendo sessions export x --format ").toSorted()).toEqual(["jsonl", "markdown"]);
   expect(ask("diminuendo run --ap")).toEqual(["--approve"]);
 });

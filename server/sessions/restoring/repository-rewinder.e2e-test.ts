@@ -12,7 +12,7 @@ test("a turn that a kill has ended is rewound, a rewind that is killed is comple
   const [dataDir, bin] = [await temporaryFolder(), await temporaryFolder()];
   // This git fails to write files while `fail` exists. It waits before that while `hold` exists.
   const git = `#!/bin/sh
-    if [ "$1" = checkout-index ] && [ -e ${bin}/fail ]; then
+    if echo "$@" | grep -q checkout-index && [ -e ${bin}/fail ]; then
       touch ${bin}/reached; while [ -e ${bin}/hold ]; do sleep 0.05; done; echo 'fatal: no space' >&2; exit 1
     fi
     exec ${sh(bin, "command -v git").trim()} "$@"`;
