@@ -5399,7 +5399,7 @@ export interface RepositoryPatch {
   /** New command for new clones. */
   setupCommand?: SetupCommand | null;
   /** New list of ignored files for new clones. */
-  copyFiles?: CopyFiles | null;
+  copyFiles?: CopyFilePattern[] | null;
 }
 
 /** A repository that a session begins with. */

@@ -107,7 +107,8 @@ model RepositoryPatch {
   setupCommand?: SetupCommand | null;
 
   /** New list of ignored files for new clones. */
-  copyFiles?: CopyFiles | null;
+  @maxItems(50)
+  copyFiles?: CopyFilePattern[] | null;
 }
 
 /** A branch of a repository. */

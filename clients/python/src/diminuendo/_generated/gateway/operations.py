@@ -65,6 +65,7 @@ from .types import (
     CommitReceipt,
     CompanyName,
     ContentHash,
+    CopyFilePattern,
     CopyFiles,
     Count,
     Credential,
@@ -2031,7 +2032,7 @@ class RepositoriesOperations:
         name: Optional[RepositoryTitle] = None,
         credential: Union[Optional[CredentialName], Unset] = UNSET,
         setup_command: Union[Optional[SetupCommand], Unset] = UNSET,
-        copy_files: Union[Optional[CopyFiles], Unset] = UNSET,
+        copy_files: Union[Optional[Sequence[CopyFilePattern]], Unset] = UNSET,
     ) -> Versioned[Repository]:
         """Updates a repository. Omitted fields stay unchanged.
 

@@ -5801,7 +5801,7 @@ class RepositoryPatch(TypedDict):
     """New credential. The caller also needs `credential:manage`."""
     setupCommand: NotRequired[Optional[SetupCommand]]
     """New command for new clones."""
-    copyFiles: NotRequired[Optional[CopyFiles]]
+    copyFiles: NotRequired[Optional[list[CopyFilePattern]]]
     """New list of ignored files for new clones."""
 
 
