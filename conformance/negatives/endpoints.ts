@@ -32,7 +32,7 @@ class EndpointCases {
   readonly #surface: Surface;
   readonly #operation: OperationModel;
   readonly #ids: Ids;
-  readonly #body: unknown;
+  readonly #body: Record<string, unknown> | undefined;
   /** Values of the required parameters, sent with every request. */
   readonly #given: Texts;
 

@@ -106,9 +106,8 @@ model RepositoryPatch {
   /** New command for new clones. */
   setupCommand?: SetupCommand | null;
 
-  /** New list of ignored files for new clones. */
-  @maxItems(50)
-  copyFiles?: CopyFilePattern[] | null;
+  /** New list of ignored files for new clones. It may be empty. */
+  copyFiles?: CopyFiles;
 }
 
 /** A branch of a repository. */

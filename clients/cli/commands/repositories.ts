@@ -97,7 +97,7 @@ export const COMMANDS = [
         ...(name !== undefined && { name }),
         ...(credential !== undefined && { credential: credential || null }),
         ...(setup !== undefined && { setupCommand: setup || null }),
-        ...(copy.length > 0 && { copyFiles: patterns.length > 0 ? patterns : null }),
+        ...(copy.length > 0 && { copyFiles: patterns }),
       };
       if (Object.keys(body).length === 0) throw new UsageError("Give at least one of --name, --credential, --setup and --copy.");
       return details((await rest.repositories.update({ repositoryId, body })).body);

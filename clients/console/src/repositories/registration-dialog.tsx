@@ -39,7 +39,7 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
       }
       // Naming a credential takes a further permission, even if it is the same one.
       const access = credential === (repository.credential ?? "") ? {} : { credential: credential || null };
-      const provisions = { setupCommand: setupCommand || null, copyFiles: copyFiles.length === 0 ? null : copyFiles };
+      const provisions = { setupCommand: setupCommand || null, copyFiles };
       return rest.repositories.update({ repositoryId: repository.id, body: { name, ...access, ...provisions } });
     });
     onDone(body);

@@ -4513,8 +4513,8 @@ export interface RepositoryPatch {
   credential?: CredentialName | null;
   /** New command for new clones. */
   setupCommand?: SetupCommand | null;
-  /** New list of ignored files for new clones. */
-  copyFiles?: CopyFilePattern[] | null;
+  /** New list of ignored files for new clones. It may be empty. */
+  copyFiles?: CopyFiles;
 }
 
 /** A repository that a session begins with. */

@@ -129,8 +129,8 @@ export class Remotes {
     const { branches } = this.#options;
     const { updates, capabilities } = commands;
     if (origin.id !== null) {
-    // At GitLab, options can merge a branch without a review.
-    if (capabilities.includes("push-options")) return "this session cannot push with options";
+      // At GitLab, options can merge a branch without a review.
+      if (capabilities.includes("push-options")) return "this session cannot push with options";
       const isOwn = updates.every(({ ref }) => branch !== null && ref === BRANCHES + branch);
       return isOwn ? null : `this session can push only its own branch: git push origin HEAD:${BRANCHES}${branch}`;
     }

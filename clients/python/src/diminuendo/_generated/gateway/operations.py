@@ -65,7 +65,6 @@ from .types import (
     CommitReceipt,
     CompanyName,
     ContentHash,
-    CopyFilePattern,
     CopyFiles,
     Count,
     Credential,
@@ -2032,7 +2031,7 @@ class RepositoriesOperations:
         name: Optional[RepositoryTitle] = None,
         credential: Union[Optional[CredentialName], Unset] = UNSET,
         setup_command: Union[Optional[SetupCommand], Unset] = UNSET,
-        copy_files: Union[Optional[Sequence[CopyFilePattern]], Unset] = UNSET,
+        copy_files: Optional[CopyFiles] = None,
     ) -> Versioned[Repository]:
         """Updates a repository. Omitted fields stay unchanged.
 
@@ -2045,7 +2044,7 @@ class RepositoriesOperations:
         - name: New display name.
         - credential: New credential. The caller also needs `credential:manage`.
         - setup_command: New command for new clones.
-        - copy_files: New list of ignored files for new clones.
+        - copy_files: New list of ignored files for new clones. It may be empty.
         """
         request = Request(
             "PATCH",
@@ -2064,11 +2063,11 @@ class RepositoriesOperations:
                 {},
                 {
                     "name": name,
+                    "copyFiles": copy_files,
                 },
                 {
                     "credential": credential,
                     "setupCommand": setup_command,
-                    "copyFiles": copy_files,
                 },
             ),
         )

@@ -5801,8 +5801,8 @@ class RepositoryPatch(TypedDict):
     """New credential. The caller also needs `credential:manage`."""
     setupCommand: NotRequired[Optional[SetupCommand]]
     """New command for new clones."""
-    copyFiles: NotRequired[Optional[list[CopyFilePattern]]]
-    """New list of ignored files for new clones."""
+    copyFiles: NotRequired[CopyFiles]
+    """New list of ignored files for new clones. It may be empty."""
 
 
 class RestoreFile(TypedDict):
