@@ -7,6 +7,8 @@ import { replaceFile } from "../../core/util/replace-file.ts";
 import { type Checkpoint, decodeCheckpoint, OBJECT_ID } from "./checkpoint.ts";
 import { expectSuccess, Git } from "./git.ts";
 
+/** File of a workspace that names the repository from which it borrows objects. See `alternatesLine`. */
+export const ALTERNATES = ".git/objects/info/alternates";
 const CONFIG = `[core]
 	repositoryformatversion = 0
 	bare = true

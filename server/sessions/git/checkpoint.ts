@@ -41,6 +41,7 @@ const COMMIT =
   /^tree ([0-9a-f]{40})\nparent ([0-9a-f]{40})\n((?:parent [0-9a-f]{40}\n)*)author .*\ncommitter .*\n\nCheckpoint\n\n([^\n]*)\n$/;
 /** Names that can be a path below `refs/heads`. Git checks the rest. */
 const BRANCH = /^(?=.{1,1024}$)(?!.*\.\.)[^\0/]{1,250}(\/[^\0/]{1,250})*$/;
+const SKIP_REASONS: ReadonlySet<unknown> = new Set<SkippedPath["reason"]>(["size", "repository", "submodule"]);
 
 /** Returns the checkpoint of a state, and its commits. Pure. */
 export function encodeCheckpoint(state: Omit<Checkpoint, "id">): { checkpoint: Checkpoint; objects: readonly GitObject[] } {
@@ -75,7 +76,7 @@ export function decodeCheckpoint(id: string, commit: string): Checkpoint | null 
 }
 
 function isSkippedPath(value: unknown): value is SkippedPath {
-  return isRecord(value) && typeof value["path"] === "string" && (value["reason"] === "size" || value["reason"] === "repository");
+  return isRecord(value) && typeof value["path"] === "string" && SKIP_REASONS.has(value["reason"]);
 }
 
 function commitOf(tree: string, parents: readonly string[], message: string): GitObject {

@@ -45,6 +45,11 @@ const ISOLATED = {
   GIT_DEFAULT_REF_FORMAT: "files",
   LC_ALL: "C",
 };
+/** Settings under which git runs neither the hooks nor the file system monitor of a repository. For `configVariables`. */
+export const NO_HOOKS = [
+  ["core.hooksPath", "/dev/null"],
+  ["core.fsmonitor", "false"],
+] as const;
 const GRACE_MS = 1000;
 /** Maximum number of lines that are returned. A server can send any number of them. */
 const MAX_LINES = 200;

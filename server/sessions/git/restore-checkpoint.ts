@@ -2,9 +2,9 @@ import { join } from "node:path";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { withFolder } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, EMPTY_TREE } from "./checkpoint.ts";
-import { alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
+import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
-import { configVariables, expectSuccess, Git, GitError } from "./git.ts";
+import { configVariables, expectSuccess, Git, GitError, NO_HOOKS } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { restoreLfsContent } from "./lfs-content.ts";
 import { restoreMerge } from "./merge-state.ts";
@@ -40,7 +40,6 @@ const OPERATIONS = [
 /** Entries that killed commands leave, and one that would lead git to another repository. */
 const OBSTACLES = ["index.lock", "HEAD.lock", "packed-refs.lock", "commondir"];
 const CONFIG = "[core]\n\trepositoryformatversion = 0\n\tfilemode = true\n\tbare = false\n\tlogallrefupdates = true\n";
-const ALTERNATES = ".git/objects/info/alternates";
 const EMPTY_BLOB = "e69de29bb2d1d6434b8b29ae775ad8c2e48c5391";
 /** Maximum depth of new `.gitignore` files that hide each other. */
 const CLEANING_ROUNDS = 10;
@@ -152,9 +151,6 @@ async function restoreHead(git: Git, { head, branch }: Checkpoint, signal: Abort
 
 /** Returns git with the workspace's own configuration, for commands that run no other program of it than hooks and the monitor. */
 function repositoryOf({ sandbox, workspace }: GitPlace): Git {
-  const settings = configVariables([
-    ["core.hooksPath", "/dev/null"],
-    ["core.fsmonitor", "false"],
-  ]);
+  const settings = configVariables(NO_HOOKS);
   return new Git(sandbox, workspace, { GIT_DIR: join(workspace, ".git"), GIT_ALLOW_PROTOCOL: "none", ...settings, ...COMMITTER });
 }

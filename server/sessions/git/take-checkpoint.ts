@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { readInside } from "../../files/workspace/workspace-path.ts";
 import type { Checkpoint } from "./checkpoint.ts";
-import { alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
+import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
 import { type Git, GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
@@ -66,9 +66,8 @@ async function knownCommits(
 
 /** Without isolation, git would read the objects of any repository that the workspace names. */
 async function checkBorrowing({ workspace, mirror, isIsolated }: GitPlace): Promise<void> {
-  const path = ".git/objects/info/alternates";
-  if (isIsolated || (await statWorkspaceEntry(workspace, path)) === null) return;
-  const line = (await readInside(workspace, path, MAX_ALTERNATES_BYTES))?.toString().trim();
+  if (isIsolated || (await statWorkspaceEntry(workspace, ALTERNATES)) === null) return;
+  const line = (await readInside(workspace, ALTERNATES, MAX_ALTERNATES_BYTES))?.toString().trim();
   if (line === "" || (mirror !== null && line === alternatesLine(join(workspace, ".git"), mirror).trim())) return;
   throw new GitError("The repository borrows objects from another one. Run `git repack -a -d`, and delete .git/objects/info/alternates.");
 }

@@ -19,6 +19,7 @@ import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { BaselinePack } from "../../../files/workspace/baseline-pack.ts";
 import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
+import { ALTERNATES } from "../../../sessions/git/checkpoint-store.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type ReadTurn, trackTurn } from "../../../sessions/state/open-turn.ts";
 import { workspaceOf } from "../../../sessions/workspace-of.ts";
@@ -46,7 +47,6 @@ export interface SessionExportOptions {
 }
 
 const NOT_CLONED = "The session was exported before its repository was cloned.";
-const ALTERNATES = ".git/objects/info/alternates";
 /** The file by which a clone ignores attachments and copied files, and its folder. */
 const IGNORE_RULES: ReadonlySet<string> = new Set([".git/info", ".git/info/exclude"]);
 /** Number of events that are read at once. Each may have `eventBytes`. */
