@@ -12692,7 +12692,7 @@ return errors === 0;
 }
 
 const schema364 = {"description":"The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent\nfor workspaces that are git repositories.","type":"object","properties":{"type":{"type":"string","const":"checkpoint.created"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"description":"Time of the event, in Unix milliseconds.","$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"description":"Turn before or after which it was taken. Absent between turns.","$ref":"spec://protocol/#/$defs/TurnId"},"moment":{"description":"Occasion of the checkpoint. `other` is a new clone, a review, a commit or a rewind.","type":"string","enum":["before_turn","after_turn","other"]},"checkpoint":{"description":"ID of the checkpoint. Equal states have equal IDs.","$ref":"spec://protocol/#/$defs/GitObjectId"},"tree":{"description":"Tree of the working files.","$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"description":"Commit that was checked out; null if the branch has no commit yet.","anyOf":[{"$ref":"spec://protocol/#/$defs/GitObjectId"},{"type":"null"}]},"branch":{"description":"Branch that was checked out. Absent if HEAD was detached.","type":"string"},"skipped":{"description":"Paths that it does not contain, at most `rewindPaths`. Absent if there are none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/SkippedPath"}}},"required":["type","sessionId","seq","ts","moment","checkpoint","tree","head"]};
-const schema372 = {"description":"A path that a checkpoint does not contain.","type":"object","properties":{"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"reason":{"description":"`size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule.","type":"string","enum":["size","repository"]}},"required":["path","reason"]};
+const schema372 = {"description":"A path that a checkpoint does not contain.","type":"object","properties":{"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"reason":{"description":"`size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule. `submodule`: the\nfolder is a submodule with uncommitted changes, and the checkpoint has only its commit.","type":"string","enum":["size","repository","submodule"]}},"required":["path","reason"]};
 
 function validate106(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12734,7 +12734,7 @@ if(typeof data1 !== "string"){
 validate106.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data1 === "size") || (data1 === "repository"))){
+if(!(((data1 === "size") || (data1 === "repository")) || (data1 === "submodule"))){
 validate106.errors = [{instancePath:instancePath+"/reason",schemaPath:"#/properties/reason/enum",keyword:"enum",params:{allowedValues: schema372.properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }

@@ -6671,8 +6671,11 @@ export interface SkillScope {
 /** A path that a checkpoint does not contain. */
 export interface SkippedPath {
   path: WorkspacePath;
-  /** `size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule. */
-  reason: "size" | "repository";
+  /**
+   * `size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule. `submodule`: the
+   * folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
+   */
+  reason: "size" | "repository" | "submodule";
 }
 
 /**

@@ -1911,8 +1911,10 @@ class SkippedPath(TypedDict):
     """A path that a checkpoint does not contain."""
 
     path: WorkspacePath
-    reason: Literal["size", "repository"]
-    """`size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule."""
+    reason: Literal["size", "repository", "submodule"]
+    """`size`: the file exceeds `checkpointFileBytes`. `repository`: the folder is a repository of its own, and no submodule. `submodule`: the
+    folder is a submodule with uncommitted changes, and the checkpoint has only its commit.
+    """
 
 
 ChangedFilePage = TypedDict(
