@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { type Command, ProcessGroup } from "../process/process-group.ts";
+import { type Command, ProcessGroup, type RunningProcess } from "../process/process-group.ts";
 import { ancestorsOf } from "../process/process-table.ts";
 import { findMarked, killStrays, markEnvironment, signalProcesses } from "../process/stray-processes.ts";
 import type { Sandbox, SandboxProcess } from "./sandbox.ts";
@@ -7,11 +7,16 @@ import type { Sandbox, SandboxProcess } from "./sandbox.ts";
 /** Runs programs directly on the gateway's machine, with all rights of its user. Finds their processes by a variable. */
 export class NoSandbox implements Sandbox {
   readonly #id = randomUUID();
+  readonly #start: Sandbox["start"];
   #mayHaveProcesses = false;
 
-  start(command: Command): Promise<ProcessGroup> {
+  constructor(start: Sandbox["start"] = (command) => ProcessGroup.start(command)) {
+    this.#start = start;
+  }
+
+  start(command: Command): Promise<RunningProcess> {
     this.#mayHaveProcesses = true;
-    return ProcessGroup.start({ ...command, env: markEnvironment(command.env, this.#id) });
+    return this.#start({ ...command, env: markEnvironment(command.env, this.#id) });
   }
 
   async processes(variable?: string): Promise<SandboxProcess[]> {

@@ -9,6 +9,10 @@ test("only createSandbox decides that programs run without a sandbox", () => {
   expect(filesWith("ProcessGroup.start(")).toEqual([
     "server/agents/process/no-sandbox.ts",
     "server/agents/sandbox/launchers/launched-runner.ts",
+  ]);
+  expect(filesWith("startBySpawner")).toEqual([
+    "server/agents/sandbox/runner/spawner.ts",
+    "server/sessions/git/git-sandboxes.ts",
     // Git on repositories that no session can write.
     "server/sessions/git/git.ts",
   ]);

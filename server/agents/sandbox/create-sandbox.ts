@@ -17,6 +17,8 @@ export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">
   readonly provisions: AgentProvisions;
   /** Account for requests to models. Without it, the key proxy rejects them. */
   readonly meter?: RequestMeter | undefined;
+  /** Starts a program if the session has no isolation; by default as a child of this process. */
+  readonly startUnisolated?: Sandbox["start"] | undefined;
   /** Shows an event in the running turn, else at the start of the next one. */
   readonly report: (event: AgentEvent) => void;
 }
@@ -24,7 +26,7 @@ export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">
 /** Creates the sandbox of a session. It uses no resources before its first program. The caller closes it. */
 export function createSandbox(options: SandboxOptions): Sandbox {
   const { isolation, home } = options.provisions;
-  if (isolation === undefined) return withSignIns(new NoSandbox(), home, options.warn);
+  if (isolation === undefined) return withSignIns(new NoSandbox(options.startUnisolated), home, options.warn);
   const parts: SandboxPart[] = [new LimitsPart(isolation, options)];
   const keys = { ...options, gateway: process.env };
   const isReplaced = (variable: string) => replacedVariables(keys).includes(variable);

@@ -7,6 +7,7 @@ import { type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { mountsOtherFolders } from "../../agents/sandbox/launchers/command-words.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
+import { startBySpawner } from "../../agents/sandbox/runner/spawner.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { removeTree } from "../../core/storage/remove-tree.ts";
@@ -140,6 +141,7 @@ export class GitSandboxes {
     const mounts = mirror === null ? [] : [{ source: join(mirror, "objects"), target: join(mirror, "objects"), isWritable: false }];
     const sandbox = createSandbox({
       entry: undefined,
+      startUnisolated: startBySpawner,
       workspace,
       provisions: { ...NO_PROVISIONS, ...given, isolation, home: { path: scratch, mounts } },
       report: (event) => log.warn({ sessionId, event }, "the sandbox of git reported an event"),

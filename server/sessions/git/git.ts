@@ -1,9 +1,10 @@
 import { PassThrough, type Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
-import { type Command, ProcessGroup, type RunningProcess } from "../../agents/process/process-group.ts";
+import type { Command, RunningProcess } from "../../agents/process/process-group.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
+import { startBySpawner } from "../../agents/sandbox/runner/spawner.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 
 /** Git cannot do its work. The message is safe for clients. */
@@ -59,7 +60,7 @@ const MAX_LINE_LENGTH = 8192;
 const MAX_OUTPUT_BYTES = 256 * 1024 * 1024;
 
 /** Starts git outside of any sandbox. */
-export const OUTSIDE: Pick<Sandbox, "start"> = { start: (command) => ProcessGroup.start(command) };
+export const OUTSIDE: Pick<Sandbox, "start"> = { start: startBySpawner };
 
 /**
  * Runs git in one folder. All methods throw a `GitError` if it cannot be started or is killed.

@@ -1,6 +1,5 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
 import type { Isolation, Mount, PrivateHome } from "../../process/isolation.ts";
@@ -9,12 +8,10 @@ import type { Command } from "../../process/process-group.ts";
 import { projectMounts } from "../mounts/project-mounts.ts";
 import { resolvePath } from "../mounts/resolve-path.ts";
 import { mountsOf } from "../mounts.ts";
+import { RUNNER, RUNNER_OPTIONS } from "../runner/runner-program.ts";
 import { bubblewrapArguments } from "./bubblewrap.ts";
 import { expandCommand } from "./command-words.ts";
 
-const RUNNER = fileURLToPath(new URL("../runner/runner.mjs", import.meta.url));
-/** The runner mostly copies bytes. These options save memory and threads. */
-const NODE_OPTIONS = ["--max-semi-space-size=1", "--v8-pool-size=1"];
 /** Variables by which container engines find their configuration and their daemon. */
 const ENGINE_VARIABLES = [
   ...["XDG_RUNTIME_DIR", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "DBUS_SESSION_BUS_ADDRESS", "CONTAINERS_CONF", "CONTAINERS_STORAGE_CONF"],
@@ -39,7 +36,7 @@ export async function launchCommand(plan: LaunchPlan): Promise<{ command: Comman
   const place = { cwd: "/", shell: false };
   if (launcher.kind === "bubblewrap") {
     const steps = await mountsOf({ ...plan, env: process.env, programs: [RUNNER] });
-    const { args, inputs } = bubblewrapArguments(isolation, steps, [process.execPath, ...NODE_OPTIONS, RUNNER]);
+    const { args, inputs } = bubblewrapArguments(isolation, steps, [process.execPath, ...RUNNER_OPTIONS, RUNNER]);
     // Programs inside can read this environment.
     return { command: { ...place, command: launcher.program, args, env: { PATH: process.env["PATH"] ?? "" } }, inputs };
   }

@@ -245,6 +245,8 @@ setTimeout(() => process.getBuiltinModule("node:v8").setFlagsFromString("--optim
 for (const signal of ["SIGHUP", "SIGINT", "SIGTERM", "SIGUSR1", "SIGUSR2"]) process.on(signal, ignore);
 // Not every launcher ends the other processes with this one.
 process.on("exit", () => {
+  // A git that is killed leaves its lock files.
+  if (process.argv.includes("--spare-programs")) return;
   for (const id of programs.values()) send(-id, "SIGKILL");
   for (const { id } of ownProcesses()) send(id, "SIGKILL");
 });

@@ -1,0 +1,38 @@
+import { execFile } from "node:child_process";
+import { once } from "node:events";
+import { text } from "node:stream/consumers";
+import { promisify } from "node:util";
+import { expect, test } from "vitest";
+import { signalGroup } from "../../process/process-group.ts";
+import { startBySpawner } from "./spawner.ts";
+
+const shell = (command: string) => startBySpawner({ command, args: [], cwd: ".", env: { PATH: "/usr/bin:/bin" }, shell: true });
+
+test("a program gets its input and folder, and is no child of this process", async () => {
+  const program = await shell(`cat; pwd >&2; test $PPID != ${process.pid} && exit 3`);
+  program.stdin.end("input");
+  const results = await Promise.all([text(program.stdout), text(program.stderr), program.ended]);
+  expect(results).toEqual(["input", `${process.cwd()}\n`, { exitCode: 3, signal: null }]);
+  await expect(startBySpawner({ command: "missing", args: [], cwd: "/", env: {}, shell: false })).rejects.toMatchObject({ code: "ENOENT" });
+});
+
+test("if the spawner is killed, its programs end and the next one starts", async () => {
+  const program = await shell("echo $PPID; sleep 1000");
+  program.stderr.resume();
+  const [parent] = await once(program.stdout, "data");
+  process.kill(Number(parent), "SIGKILL");
+  expect(await program.ended).toMatchObject({ signal: "SIGKILL" });
+  const next = await shell("echo next");
+  expect(await Promise.all([text(next.stdout), text(next.stderr)])).toEqual(["next\n", ""]);
+  await expect.poll(() => signalGroup(program.pid, 0)).toBe(false);
+});
+
+test("a process waits for its programs, but not for the idle spawner", async () => {
+  const script = `
+    const { startBySpawner } = await import(${JSON.stringify(new URL("spawner.ts", import.meta.url).href)});
+    const program = await startBySpawner({ command: "echo done", args: [], cwd: "/", env: {}, shell: true });
+    program.stderr.resume();
+    program.stdout.pipe(process.stdout);`;
+  const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=module", "--eval", script], { timeout: 100_000 });
+  expect(stdout).toBe("done\n");
+});
