@@ -34,48 +34,51 @@ export interface BranchBasesOptions {
   readonly origins: BaseOrigins;
   readonly history: CheckpointHistory;
   readonly log: Logger;
+  /** By default `SHORT_WAIT_MS`. */
+  readonly shortWaitMs?: number;
 }
 
-/** Time for which a review waits for the update of a mirror, and for a mirror that does not exist yet, in ms. */
-const REFRESH_WAIT_MS = 2000;
-const CREATION_WAIT_MS = 15_000;
+/** A checkpoint, and the store that has it. */
+interface Stored {
+  readonly store: CheckpointStore;
+  readonly checkpoint: Checkpoint;
+}
+
+/** Time for which a review waits for the update of a mirror, and the further time if new commits of the base can change it, in ms. */
+const SHORT_WAIT_MS = 2000;
+const LONG_WAIT_MS = 20_000;
 
 /** Finds the merge base that a pull request of a session would have. */
 export class BranchBases {
   readonly #options: BranchBasesOptions;
-  /** Mirrors whose update is still running although a review has stopped waiting. */
-  readonly #slow = new Set<string>();
+  /** The longest wait that the running update of a mirror has outlasted. Further reviews do not repeat it. */
+  readonly #overdue = new Map<string, number>();
 
   constructor(options: BranchBasesOptions) {
     this.#options = options;
   }
 
-  /** Updates the mirror of a session. Returns a warning if that fails, or takes long and continues in the background. */
-  async refresh(tenantId: string, record: SessionRecord): Promise<string | undefined> {
-    const { layout, origins, log } = this.#options;
-    const base = baseOf(layout, tenantId, record);
-    if (base === null) return undefined;
-    const outdated = `New commits of ${baseName(record, base.ref)} may appear as changes`;
-    const slow = `${outdated}, because the repository is still being fetched.`;
-    if (this.#slow.has(base.mirror)) return slow;
-    const waitMs = existsSync(base.mirror) ? REFRESH_WAIT_MS : CREATION_WAIT_MS;
-    const refreshing = origins.refresh(tenantId, record).then(
-      () => null,
-      (error: unknown) => {
-        if (error instanceof GitError || error instanceof GatewayError) return `${outdated}. ${error.message}`;
-        log.warn({ tenantId, sessionId: record.id, error }, "updating a mirror failed");
-        return `${outdated}, because the repository cannot be fetched.`;
-      },
-    );
-    const warning = await waitAtMost(refreshing, waitMs);
-    if (warning !== undefined) return warning ?? undefined;
-    this.#slow.add(base.mirror);
-    void refreshing.then(() => this.#slow.delete(base.mirror));
-    return slow;
+  /**
+   * Like `find`, after updating the mirror. Has a warning if that fails, or takes long and continues in the background.
+   *
+   * @param reading may still be pending, so that the update overlaps with it
+   */
+  async fetchAndFind(tenantId: string, session: SessionRuntime, reading: Stored | Promise<Stored>): Promise<BranchBase> {
+    const { layout, shortWaitMs = SHORT_WAIT_MS } = this.#options;
+    const base = baseOf(layout, tenantId, session.record);
+    if (base === null) return this.find(tenantId, session, await reading);
+    const update = this.#update(tenantId, session.record);
+    const [early, stored] = await Promise.all([this.#wait(base.mirror, update, shortWaitMs), reading]);
+    const isNeeded = early === undefined && (!existsSync(base.mirror) || (await this.#isAhead(tenantId, session, stored)));
+    const failure = early === undefined ? await this.#wait(base.mirror, update, isNeeded ? LONG_WAIT_MS : 0) : early;
+    const found = await this.find(tenantId, session, stored);
+    if (failure === null) return found;
+    const outdated = `New commits of ${baseName(session.record, base.ref)} may appear as changes.`;
+    return { ...found, warning: [found.warning, outdated, failure ?? "The repository is still being fetched."].filter(Boolean).join(" ") };
   }
 
   /** Returns the base of a checkpoint, as the mirror is now. An unfinished merge counts as committed. */
-  async find(tenantId: string, session: SessionRuntime, store: CheckpointStore, checkpoint: Checkpoint): Promise<BranchBase> {
+  async find(tenantId: string, session: SessionRuntime, { store, checkpoint }: Stored): Promise<BranchBase> {
     const { head, merging = [] } = checkpoint;
     const base = baseOf(this.#options.layout, tenantId, session.record);
     if (base === null || !existsSync(base.mirror)) return this.#start(session, store, checkpoint);
@@ -96,6 +99,38 @@ export class BranchBases {
     if (tip === null && start.commit === null) return start;
     const cause = tip === null ? `The branch ${name} no longer exists` : `The session has no commit in common with ${name}`;
     return { ...start, warning: `${cause}, so the files are compared with the start of the session.` };
+  }
+
+  /** Returns why the update of a mirror has failed; null if it has succeeded. */
+  async #update(tenantId: string, record: SessionRecord): Promise<string | null> {
+    try {
+      await this.#options.origins.refresh(tenantId, record);
+      return null;
+    } catch (error) {
+      if (error instanceof GitError || error instanceof GatewayError) return error.message;
+      this.#options.log.warn({ tenantId, sessionId: record.id, error }, "updating a mirror failed");
+      return "The repository cannot be fetched.";
+    }
+  }
+
+  /** Returns the result of an update; undefined if it is still running. */
+  async #wait(mirror: string, update: Promise<string | null>, ms: number): Promise<string | null | undefined> {
+    const isOverdue = () => (this.#overdue.get(mirror) ?? -1) >= ms;
+    const result = await waitAtMost(update, isOverdue() ? 0 : ms);
+    if (result === undefined && !isOverdue()) {
+      this.#overdue.set(mirror, ms);
+      void update.then(() => this.#overdue.delete(mirror));
+    }
+    return result;
+  }
+
+  /**
+   * Whether a checkpoint has commits that the mirror's base lacks. The origin's base may have them, because the agent has merged it, or
+   * the user has merged the work. Without such commits, the merge base stays the same however far the base has advanced.
+   */
+  async #isAhead(tenantId: string, session: SessionRuntime, stored: Stored): Promise<boolean> {
+    const { head, merging = [] } = stored.checkpoint;
+    return merging.length > 0 || (await this.find(tenantId, session, stored)).commit !== head;
   }
 
   /** Returns the base that a fork or import has recorded, or else HEAD of the first checkpoint. */

@@ -67,8 +67,8 @@ export class ChangeTracker {
         const store = await git.checkpoints.storeOf(tenantId, session.record);
         // Commits that the mirror lacks can only have arrived by a commit or a merge. A new session has just updated its mirror.
         const mayHaveMerged = counted === null ? session.record.changes !== null : !hasSameParents(counted, newest);
-        if (mayHaveMerged) await bases.refresh(tenantId, session.record);
-        const { commit } = await bases.find(tenantId, session, store, newest);
+        const stored = { store, checkpoint: newest };
+        const { commit } = await (mayHaveMerged ? bases.fetchAndFind(tenantId, session, stored) : bases.find(tenantId, session, stored));
         const files = await changedFiles(store.git, await treeOf(store.git, commit), newest.tree);
         // A review that has reported meanwhile has used a newer mirror.
         if (tracked.counted === counted) await this.report(tenantId, session, newest, totalsOf(files));

@@ -34,13 +34,10 @@ export class Comparisons {
   }
 
   async ofBranch(tenantId: string, session: SessionRuntime): Promise<Comparison> {
-    const { bases } = this.#options;
-    const [outdated, { store, checkpoint, warnings }] = await Promise.all([
-      bases.refresh(tenantId, session.record),
-      this.#current(tenantId, session),
-    ]);
-    const { commit, tip, warning } = await bases.find(tenantId, session, store, checkpoint);
-    return { store, from: await treeOf(store.git, commit), checkpoint, since: tip, warnings: [...warnings, warning, outdated] };
+    const reading = this.#current(tenantId, session);
+    const { commit, tip, warning } = await this.#options.bases.fetchAndFind(tenantId, session, reading);
+    const { store, checkpoint, warnings } = await reading;
+    return { store, from: await treeOf(store.git, commit), checkpoint, since: tip, warnings: [...warnings, warning] };
   }
 
   async ofUncommitted(tenantId: string, session: SessionRuntime): Promise<Comparison> {
