@@ -29,6 +29,11 @@ test("a gateway that does not answer is named without its password, unless the r
   expect(lost("ECONNRESET")).toEqual({ message: "Lost.", exitCode: EXIT.unreachable });
 });
 
+test("the output of a hook is printed as it is", () => {
+  const error = new GatewayError({ code: "INVALID_STATE", message: "Rejected.", details: [{ path: "/body", message: "Lint failed" }] });
+  expect(failureOf(error, GATEWAY).message).toBe("Rejected. (INVALID_STATE)\n  Lint failed");
+});
+
 test("a branch with other commits names the option that replaces it", () => {
   const details = [{ path: "/body/replaces", message: "must be abc to replace the branch" }];
   const error = new GatewayError({ code: "CONFLICT", message: "Diverged.", details });

@@ -1,5 +1,7 @@
 import { ClosedError, ConnectionLostError, GatewayError } from "#sdk/shared/errors";
+import { replacedCommit } from "./commit-options.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
+import { localGatewayUrl } from "./local-gateway.ts";
 import { LoginEndedError } from "./logins.ts";
 import { harmless } from "./style.ts";
 
@@ -14,12 +16,15 @@ interface Gateway {
 }
 
 const TOKEN_CODES: readonly string[] = ["AUTH_FAILED", "AUTH_TIMEOUT"];
-/** Fields under which a rejected delivery lists its files. */
-const FILE_LISTS: readonly string[] = ["/body/how", "/body/commit"];
+/** By error code, the paths of details that are no problems of a field: the files of a delivery, and the output of a hook. */
+const LISTS: Readonly<Record<string, readonly string[]>> = {
+  CONFLICT: ["/body/how", "/body/commit"],
+  INVALID_STATE: ["/body/how", "/body"],
+};
 /** Errors of the system after which no connection was made, and nothing was sent. */
 const UNSENT_CODES: readonly string[] = ["ECONNREFUSED", "ENOTFOUND", "EAI_AGAIN", "EHOSTUNREACH", "ENETUNREACH"];
 
-/** Returns the message and exit code for an error of a command. Pure. @param gateway the URL and token that the command has used */
+/** Returns the message and exit code for an error of a command. @param gateway the URL and token that the command has used */
 export function failureOf(error: unknown, gateway: Gateway): { message: string; exitCode: ExitCode } {
   if (error instanceof ClosedError && error.cause instanceof Error) return failureOf(error.cause, gateway);
   const message = reasonOf(error);
@@ -35,10 +40,9 @@ export function failureOf(error: unknown, gateway: Gateway): { message: string; 
     if (TOKEN_CODES.includes(error.code)) {
       return { message: `${message}\nSet DIMINUENDO_TOKEN to a valid token.`, exitCode: EXIT.unauthorized };
     }
-    const replaced = error.code === "CONFLICT" ? error.details?.find(({ path }) => path === "/body/replaces") : undefined;
+    const replaced = replacedCommit(error);
     if (replaced !== undefined) {
-      const option = replaced.message.replace(/^must be (\w+).*/, "--replaces $1");
-      return { message: harmless(`${error.message} (${error.code})\nConfirm it with: ${option}`), exitCode: EXIT.failed };
+      return { message: harmless(`${error.message} (${error.code})\nConfirm it with: --replaces ${replaced}`), exitCode: EXIT.failed };
     }
     if (error.code === "AGENT_NOT_FOUND") return { message: `${message}\nList the agents with: diminuendo agents`, exitCode: EXIT.failed };
     return { message, exitCode: error.code === "FORBIDDEN" ? EXIT.unauthorized : EXIT.failed };
@@ -51,19 +55,21 @@ export function failureOf(error: unknown, gateway: Gateway): { message: string; 
   return { message, exitCode: EXIT.failed };
 }
 
-/** Returns the error for a gateway that does not answer. Pure. @param url URL of the gateway; a password in it is not shown */
+/** Returns the error for a gateway that does not answer. @param url URL of the gateway; a password in it is not shown */
 export function unreachable(url: string): UnreachableError {
   const { protocol, host, pathname } = new URL(url);
-  return new UnreachableError(
-    `The gateway at ${protocol}//${host}${pathname.replace(/\/$/, "")} cannot be reached. Start a gateway with: npx diminuendo start`,
-  );
+  const advice =
+    url === localGatewayUrl(process.env)
+      ? "To start it again, run diminuendo in a repository. To use another gateway, run: diminuendo stop"
+      : "Start a gateway with: npx diminuendo start";
+  return new UnreachableError(`The gateway at ${protocol}//${host}${pathname.replace(/\/$/, "")} cannot be reached. ${advice}`);
 }
 
 /** Formats an error for the user. */
 export function reasonOf(error: unknown): string {
   if (!(error instanceof GatewayError)) return error instanceof Error ? harmless(error.message) : String(error);
-  const isFile = (path: string) => error.code === "CONFLICT" && FILE_LISTS.includes(path);
-  const details = (error.details ?? []).map(({ path, message }) => `\n  ${harmless(isFile(path) ? message : `${path} ${message}`)}`);
+  const isListed = (path: string) => LISTS[error.code]?.includes(path);
+  const details = (error.details ?? []).map(({ path, message }) => `\n  ${harmless(isListed(path) ? message : `${path} ${message}`)}`);
   return `${harmless(error.message)} (${error.code})${details.join("")}`;
 }
 

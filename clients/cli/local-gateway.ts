@@ -13,19 +13,17 @@ export function userDataFolder(env: Env, platform: NodeJS.Platform = process.pla
   return join(home, platform === "darwin" ? "Library/Application Support" : ".local/share", "diminuendo");
 }
 
-/** Returns the URL of that gateway; null if it does not run. */
+/** Returns the URL of that gateway; null if it was never started, or `diminuendo stop` has ended it. It may have crashed. */
 export function localGatewayUrl(env: Env): string | null {
   try {
-    const [pid, , url] = readFileSync(join(userDataFolder(env), "process"), "utf8").split(/\s/);
-    // Throws if the process has exited.
-    process.kill(Number(pid), 0);
+    const [, , url] = readFileSync(join(userDataFolder(env), "process"), "utf8").split(/\s/);
     return url || null;
   } catch {
     return null;
   }
 }
 
-/** Returns the environment with the URL of that gateway, if it runs and the environment names no other. */
+/** Returns the environment with the URL of that gateway, if there is one and the environment names no other. */
 export function withLocalGateway(env: Env): Env {
   const url = env["DIMINUENDO_URL"] ? null : localGatewayUrl(env);
   return url === null ? env : { ...env, DIMINUENDO_URL: url };

@@ -1,11 +1,13 @@
 import { randomUUID } from "node:crypto";
-import { readFile, rm } from "node:fs/promises";
+import { readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { replaceFile } from "../core/util/replace-file.ts";
 import { nullIfMissing } from "../files/workspace/workspace-path.ts";
 
 /** Name of the file in the data folder that has the ID of the gateway's process, an ID of its start, its URL and its version. */
 const FILE = "process";
+/** Name of that file after `diminuendo stop`. */
+const STOPPED = "stopped-process";
 /** Name of the file that says why the gateway has rejected a restart. */
 const REJECTION = "restart-rejected";
 
@@ -21,7 +23,21 @@ export interface RecordedGateway {
 
 /** Returns the gateway that started last on a data folder; null if there is none. */
 export async function readGateway(dataDir: string): Promise<RecordedGateway | null> {
-  const [, , url, version] = (await readProcess(dataDir))?.split(/\s/) ?? [];
+  return gatewayIn(await readProcess(dataDir));
+}
+
+/** Like `readGateway`, also after `markStopped`. */
+export async function readEarlierGateway(dataDir: string): Promise<RecordedGateway | null> {
+  return (await readGateway(dataDir)) ?? gatewayIn(await readFile(join(dataDir, STOPPED), "utf8").catch(nullIfMissing));
+}
+
+/** Records that the user has stopped the gateway, so that commands no longer use its URL. */
+export async function markStopped(dataDir: string): Promise<void> {
+  await rename(join(dataDir, FILE), join(dataDir, STOPPED)).catch(nullIfMissing);
+}
+
+function gatewayIn(record: string | null): RecordedGateway | null {
+  const [, , url, version] = record?.split(/\s/) ?? [];
   return url && version ? { url, version } : null;
 }
 

@@ -1,6 +1,7 @@
-import type { ChangedFilePage, SessionPullRequest } from "#sdk";
+import type { NewPush, RestClient, SessionPullRequest } from "#sdk";
 import { UsageError } from "../arguments.ts";
-import { CommandError, command } from "../command.ts";
+import { command } from "../command.ts";
+import { changesOf, committedWork, REPLACES_OPTION, sendCommit } from "../commit-options.ts";
 import { columns } from "../output.ts";
 import { COMMON, SESSION } from "../shared-options.ts";
 import { harmless, oneLine } from "../style.ts";
@@ -8,7 +9,7 @@ import { harmless, oneLine } from "../style.ts";
 const LINE_LENGTH = 300;
 const PUSH_OPTIONS = {
   commit: { type: "string", value: "HASH", about: "commit to push (default: HEAD)" },
-  replaces: { type: "string", value: "HASH", about: "replace the branch if it is at this commit, although commits are lost" },
+  ...REPLACES_OPTION,
 } as const;
 
 export const COMMANDS = [
@@ -19,16 +20,17 @@ export const COMMANDS = [
     arguments: [SESSION],
     options: { ...PUSH_OPTIONS, ...COMMON },
     async run({ args: [sessionId], options, rest }) {
-      const { push, ...warning } = await pushOf(sessionId, options, () => rest.sessionChanges.list({ sessionId, limit: 1 }));
-      const { body: receipt } = await rest.sessionPullRequests.push({ sessionId, body: push });
-      return { json: receipt, note: `Pushed ${receipt.commit} to ${harmless(receipt.branch)}.`, ...warning };
+      const { commit, replaces } = options;
+      const pushed = await push({ rest, sessionId, commit, replaces }, (body) => rest.sessionPullRequests.push({ sessionId, body }));
+      return { ...pushed, note: `Pushed ${pushed.json.commit} to ${harmless(pushed.json.branch)}.` };
     },
   }),
   command({
     name: "sessions pull-request",
     about: "show the pull request of a session, or push and create or update it",
     example: 'diminuendo sessions pull-request $ID --title "Fix the login"',
-    details: "With --title it pushes, and creates or updates the pull request. Without options it shows the pull request and its checks.",
+    details:
+      "With --title it pushes, and creates or updates the pull request. Without --title it changes the open one, and pushes only with --commit or --replaces. Without options it shows the pull request and its checks.",
     arguments: [SESSION],
     options: {
       title: { type: "string", value: "TEXT", about: "title of the pull request" },
@@ -42,34 +44,42 @@ export const COMMANDS = [
     async run({ args: [sessionId], options, rest }) {
       const { title, body, base, draft, ready, commit, replaces } = options;
       if (draft && ready) throw new UsageError("Use either --draft or --ready.");
-      if (title === undefined) {
-        if (draft || ready || (body ?? base ?? commit ?? replaces) !== undefined) throw new UsageError("--title is missing.");
+      if (!draft && !ready && (title ?? body ?? base ?? commit ?? replaces) === undefined) {
         const { body: current } = await rest.sessionPullRequests.read({ sessionId });
         return { json: current, text: summary(current) };
       }
-      const { push, ...warning } = await pushOf(sessionId, options, () => rest.sessionChanges.list({ sessionId, limit: 1 }));
+      const kept = title === undefined ? await openPullRequest(rest, sessionId) : { title, commit: undefined };
       const fields = {
         ...(body === undefined ? {} : { body }),
         ...(base === undefined ? {} : { base }),
         ...(draft || ready ? { draft: !ready } : {}),
       };
-      const { body: proposed } = await rest.sessionPullRequests.propose({ sessionId, body: { ...push, title, ...fields } });
-      return { json: proposed, text: summary(proposed), ...warning };
+      const chosen = commit ?? (replaces === undefined ? kept.commit : undefined);
+      const proposed = await push({ rest, sessionId, commit: chosen, replaces }, (update) =>
+        rest.sessionPullRequests.propose({ sessionId, body: { ...update, title: kept.title, ...fields } }),
+      );
+      return { ...proposed, text: summary(proposed.json) };
     },
   }),
 ];
 
-async function pushOf(
-  sessionId: string,
-  { commit, replaces }: { readonly commit?: string | undefined; readonly replaces?: string | undefined },
-  readChanges: () => PromiseLike<{ readonly body: ChangedFilePage }>,
-): Promise<{ push: { commit: string; replaces?: string }; warning?: string }> {
-  const lease = replaces === undefined ? {} : { replaces };
-  if (commit !== undefined) return { push: { commit, ...lease } };
-  const { head, commits, hasUncommitted } = (await readChanges()).body;
-  const advice = `Commit them with: diminuendo sessions commit ${sessionId} --message TEXT`;
-  if (head === null || (commits.length === 0 && hasUncommitted)) throw new CommandError(`The changes are not committed. ${advice}`);
-  return { push: { commit: head, ...lease }, ...(hasUncommitted ? { warning: `Uncommitted changes were not pushed. ${advice}` } : {}) };
+/** Sends the commit of `--commit`, by default HEAD. */
+async function push<Body>(
+  { rest, sessionId, commit, replaces }: { rest: RestClient; sessionId: string; commit: string | undefined; replaces: string | undefined },
+  send: (update: NewPush) => PromiseLike<{ readonly body: Body }>,
+): Promise<{ json: Body; warning?: string }> {
+  const changes = changesOf(rest, sessionId);
+  const { commit: chosen, ...warning } = commit === undefined ? committedWork(sessionId, await changes(), "pushed") : { commit };
+  return { json: (await sendCommit({ commit: chosen, replaces }, changes, send)).body, ...warning };
+}
+
+/** @throws UsageError unless the session has an open pull request */
+async function openPullRequest(rest: RestClient, sessionId: string): Promise<SessionPullRequest> {
+  const { pullRequest } = (await rest.sessions.read({ sessionId })).body;
+  // Somebody may have changed it at the server since the last poll.
+  const current = pullRequest ? (await rest.sessionPullRequests.read({ sessionId })).body : null;
+  if (current?.state !== "open") throw new UsageError("--title is missing. The session has no open pull request.");
+  return current;
 }
 
 function summary({ number, url, title, state, draft, head, base, checks }: SessionPullRequest): string {

@@ -1,6 +1,7 @@
 import type { ChangedFile, ChangedFilePage, DeliveryReceipt } from "#sdk";
 import { UsageError } from "../arguments.ts";
-import { CommandError, command } from "../command.ts";
+import { command } from "../command.ts";
+import { changesOf, committedWork, REPLACES_OPTION, sendCommit } from "../commit-options.ts";
 import { columns, printBody } from "../output.ts";
 import { COMMON, SESSION } from "../shared-options.ts";
 import { harmless, oneLine } from "../style.ts";
@@ -77,23 +78,20 @@ export const COMMANDS = [
         choices: ["branch", "merge", "apply"],
       },
       commit: { type: "string", value: "HASH", about: "commit to deliver (default: HEAD; for apply, also the uncommitted files)" },
-      replaces: { type: "string", value: "HASH", about: "replace the branch if it is at this commit, although commits are lost" },
+      ...REPLACES_OPTION,
       ...COMMON,
     },
     async run({ args: [sessionId], options, rest }) {
-      const { how = "branch", replaces } = options;
-      const deliver = async (commit: string) => {
-        const body = { commit, how, ...(replaces === undefined ? {} : { replaces }) };
-        const { body: receipt } = await rest.sessionCommits.deliver({ sessionId, body });
-        return { json: receipt, note: noteOf(receipt) };
-      };
-      if (options.commit !== undefined) return deliver(options.commit);
-      const { body: changes } = await rest.sessionChanges.list({ sessionId, limit: 1 });
-      if (how === "apply") return { ...(await deliver(changes.checkpoint)), ...warningOf(changes) };
-      const { head, commits, hasUncommitted } = changes;
-      const advice = `Commit them with: diminuendo sessions commit ${sessionId} --message TEXT`;
-      if (head === null || (commits.length === 0 && hasUncommitted)) throw new CommandError(`The changes are not committed. ${advice}`);
-      return { ...(await deliver(head)), ...(hasUncommitted ? { warning: `Uncommitted changes were not delivered. ${advice}` } : {}) };
+      const { how = "branch", commit, replaces } = options;
+      if (replaces !== undefined && how !== "branch") throw new UsageError("--replaces is only for --how branch.");
+      const changes = changesOf(rest, sessionId);
+      const latest = (page: ChangedFilePage) =>
+        how === "apply" ? { commit: page.checkpoint, ...warningOf(page) } : committedWork(sessionId, page, "delivered");
+      const { commit: chosen, ...warning } = commit === undefined ? latest(await changes()) : { commit };
+      const { body: receipt } = await sendCommit({ commit: chosen, replaces }, changes, (update) =>
+        rest.sessionCommits.deliver({ sessionId, body: { ...update, how } }),
+      );
+      return { json: receipt, note: noteOf(receipt), ...warning };
     },
   }),
 ];
@@ -121,7 +119,8 @@ function warningOf({ warning, skipped = [] }: ChangedFilePage): { warning?: stri
   return lines.length === 0 ? {} : { warning: lines.join("\n") };
 }
 
-function noteOf({ how, branch = "", commit = "" }: DeliveryReceipt): string {
+function noteOf({ how, branch = "", commit = "", unchanged }: DeliveryReceipt): string {
+  if (unchanged) return `Nothing has changed: the ${how === "apply" ? "folder" : `branch ${harmless(branch)}`} already has the work.`;
   if (how === "apply") return "Applied the work to the files of the folder.";
   return `${how === "merge" ? "Merged. " : ""}The branch ${harmless(branch)} of the folder is at ${commit.slice(0, SHORT_HASH)}.`;
 }

@@ -1,11 +1,11 @@
 import { execFile } from "node:child_process";
-import { mkdir, mkdtemp, readdir, readFile, realpath, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, readFile, realpath, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
-import { userDataFolder } from "../local-gateway.ts";
+import { localGatewayUrl, userDataFolder } from "../local-gateway.ts";
 
 const COMMAND = fileURLToPath(new URL("../diminuendo.js", import.meta.url));
 const run = promisify(execFile);
@@ -47,7 +47,13 @@ test.runIf(process.platform === "linux")(
     expect((await readdir(project)).sort()).toEqual([".git", "src"]);
     await expect(diminuendo()).rejects.toMatchObject({ code: 2 });
     expect(await diminuendo("restart")).toContain("has restarted");
+    const [file, stopped] = ["process", "stopped-process"].map((name) => join(userDataFolder(env), name)) as [string, string];
     expect(await diminuendo("stop")).toContain("has stopped");
+    expect(localGatewayUrl(env)).toBeNull();
+    // A crash leaves the record.
+    await rename(stopped, file);
+    const advice = `${localGatewayUrl(env)} cannot be reached. To start it again, run diminuendo in a repository.`;
+    await expect(diminuendo("agents")).rejects.toMatchObject({ stderr: expect.stringContaining(advice) });
     const [first, second] = outputs.map((output) => /Open (\S+)/.exec(output)?.[1]);
     expect(first, outputs.join("")).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?repository=/);
     expect(second).toBe(first);

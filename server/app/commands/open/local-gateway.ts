@@ -6,7 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import { isFolderLocked, lockFolder } from "../../../core/storage/folder-lock.ts";
-import { forgetProcess, type RecordedGateway, readGateway } from "../../gateway-process.ts";
+import { forgetProcess, type RecordedGateway, readEarlierGateway, readGateway } from "../../gateway-process.ts";
 import { CommandFailure } from "../operator/command-failure.ts";
 import { gatewayEnvironment } from "./gateway-environment.ts";
 
@@ -41,7 +41,7 @@ export async function ensureGateway(dataDir: string): Promise<RecordedGateway & 
 
 /** Returns a function that throws if the gateway has exited. */
 async function start(dataDir: string): Promise<() => Promise<void>> {
-  const earlier = await readGateway(dataDir);
+  const earlier = await readEarlierGateway(dataDir);
   const wanted = Number(process.env["DIMINUENDO_PORT"] || (earlier && new URL(earlier.url).port) || DEFAULT_PORT);
   const env = { ...(await gatewayEnvironment(process.env, dataDir)), PORT: String((await freePort(wanted)) ?? (await freePort(0))) };
   await forgetProcess(dataDir);

@@ -1,6 +1,6 @@
 import { isFolderLocked } from "../../../core/storage/folder-lock.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
-import { readProcess } from "../../gateway-process.ts";
+import { markStopped, readProcess } from "../../gateway-process.ts";
 import { waitFor } from "../open/local-gateway.ts";
 import { explain } from "../operator/command-failure.ts";
 import { signalGateway } from "../operator/signal-gateway.ts";
@@ -14,6 +14,7 @@ try {
     signalGateway(dataDir, record, "SIGTERM");
     await waitFor(async () => (isFolderLocked(dataDir) ? null : true), "The gateway has not stopped. See its log.");
   }
+  await markStopped(dataDir);
   const text = isRunning ? "The gateway has stopped." : `No gateway runs on ${dataDir}.`;
   process.stdout.write(`${process.argv.includes("--json") ? JSON.stringify({ stopped: isRunning }) : text}\n`);
 } catch (error) {

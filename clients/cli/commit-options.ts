@@ -1,0 +1,81 @@
+import type { ChangedFilePage, RestClient } from "#sdk";
+import { UsageError } from "./arguments.ts";
+import { CommandError } from "./command.ts";
+
+/** Values of `--commit` and `--replaces`: `HEAD`, a hash, or its first digits. */
+interface CommitOptions {
+  readonly commit?: string | undefined;
+  readonly replaces?: string | undefined;
+}
+
+/** The fields of a request that sends a commit to a branch. */
+interface Update {
+  readonly commit: string;
+  readonly replaces?: string;
+}
+
+type Commits = Pick<ChangedFilePage, "head" | "commits">;
+
+const HASH_LENGTH = 40;
+const REVISION = /^(HEAD|[0-9a-f]{4,40})$/;
+
+export const REPLACES_OPTION = {
+  replaces: { type: "string", value: "HASH", about: "replace the branch if it is at this commit, although commits are lost" },
+} as const;
+
+/** Returns a function that reads the changes of a session, at most once. */
+export function changesOf(rest: RestClient, sessionId: string): () => Promise<ChangedFilePage> {
+  let changes: ChangedFilePage | undefined;
+  return async () => {
+    changes ??= (await rest.sessionChanges.list({ sessionId, limit: 1 })).body;
+    return changes;
+  };
+}
+
+/** Returns HEAD of a session, and a warning if it lacks some of the work. Pure. @throws CommandError if it has none of it */
+export function committedWork(
+  sessionId: string,
+  { head, commits, hasUncommitted }: ChangedFilePage,
+  action: "delivered" | "pushed",
+): { commit: string; warning?: string } {
+  const advice = `Commit them with: diminuendo sessions commit ${sessionId} --message TEXT`;
+  if (head === null || (commits.length === 0 && hasUncommitted)) throw new CommandError(`The changes are not committed. ${advice}`);
+  return { commit: head, ...(hasUncommitted ? { warning: `Uncommitted changes were not ${action}. ${advice}` } : {}) };
+}
+
+/** Sends a request with the full hashes that the options stand for. @throws UsageError, CommandError */
+export async function sendCommit<Answer>(
+  options: CommitOptions & { readonly commit: string },
+  readCommits: () => Promise<Commits>,
+  send: (update: Update) => PromiseLike<Answer>,
+): Promise<Answer> {
+  for (const name of ["commit", "replaces"] as const) {
+    if (!REVISION.test(options[name] ?? "HEAD")) throw new UsageError(`--${name} must be HEAD, or 4 to 40 digits of a commit's hash.`);
+  }
+  const commit = options.commit.length === HASH_LENGTH ? options.commit : findCommit(await readCommits(), options.commit);
+  const replaces = options.replaces === "HEAD" ? findCommit(await readCommits(), "HEAD") : options.replaces;
+  if (replaces?.length === HASH_LENGTH) return send({ commit, replaces });
+  try {
+    return await send({ commit });
+  } catch (error) {
+    // The session may no longer have the branch's commit, but the rejection names it.
+    const current = replacedCommit(error);
+    if (replaces === undefined || !current?.startsWith(replaces)) throw error;
+    return send({ commit, replaces: current });
+  }
+}
+
+/** Returns the commit by which an error asks to confirm that a branch is replaced. Pure. */
+export function replacedCommit(error: unknown): string | undefined {
+  const { code, details } = Object(error) as { code?: unknown; details?: readonly { path: string; message: string }[] };
+  const detail = code === "CONFLICT" ? details?.find(({ path }) => path === "/body/replaces") : undefined;
+  return /^must be (\w+)/.exec(detail?.message ?? "")?.[1];
+}
+
+function findCommit({ head, commits }: Commits, revision: string): string {
+  const known = new Set([...(head === null ? [] : [head]), ...commits.map(({ commit }) => commit)]);
+  const [found, other] = [...known].filter((commit) => (revision === "HEAD" ? commit === head : commit.startsWith(revision)));
+  if (found === undefined) throw new CommandError(`The changes of the session have no commit ${revision}. For others, give all 40 digits.`);
+  if (other !== undefined) throw new CommandError(`Several commits begin with ${revision}. Give more digits.`);
+  return found;
+}
