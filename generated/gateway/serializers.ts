@@ -695,6 +695,7 @@ export function serializeDeliveryReceipt(value: DeliveryReceipt): string {
   let json = "{\"how\":\"" + value.how + "\"";
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
   if (value.commit !== undefined) json += ",\"commit\":" + JSON.stringify(value.commit);
+  if (value.unchanged !== undefined) json += ",\"unchanged\":" + value.unchanged;
   return json + "}";
 }
 

@@ -202,6 +202,12 @@ export class AgentCatalogue {
     return [...this.#entries.values()].some(({ runtime }) => runtime === "acp" || runtime === "ensemble");
   }
 
+  /** Whether an agent type can run commands of its choice on this machine. */
+  runsCommands(agentType: string): boolean {
+    const entry = this.#entries.get(agentType);
+    return entry?.runtime === "acp" || (entry?.runtime === "ensemble" && (entry.tools?.includes("run") ?? true));
+  }
+
   /** Returns the folder in which an agent finds skills. */
   skillsFolder(agentType: string): SkillsFolder {
     return skillsFolderOf(this.#entries.get(agentType) ?? BUILT_IN.echo);

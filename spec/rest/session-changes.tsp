@@ -165,6 +165,9 @@ model DeliveryReceipt {
 
   /** Newest commit of that branch. Absent for `apply`. */
   commit?: GitObjectId;
+
+  /** True if the folder already had the work, so that nothing has changed. Absent otherwise. */
+  unchanged?: boolean;
 }
 
 /** All endpoints fail with `INVALID_STATE` if the workspace is no git repository. */

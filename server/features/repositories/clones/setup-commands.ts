@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { Readable } from "node:stream";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import type { AgentConfig, ProcessExited } from "../../../../generated/gateway/types.ts";
+import type { ProcessExited } from "../../../../generated/gateway/types.ts";
 import { startTimeout, waitAtMost } from "../../../../packages/async/timeout.ts";
 import type { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { minimalEnvironment } from "../../../agents/process/process-environment.ts";
@@ -19,7 +19,7 @@ import { readSetup, writeSetup } from "./setup-record.ts";
 export interface SetupCommandsOptions {
   readonly layout: Layout;
   readonly directory: Pick<SessionDirectory, "find">;
-  readonly catalogue: Pick<AgentCatalogue, "driven">;
+  readonly catalogue: Pick<AgentCatalogue, "driven" | "runsCommands">;
   readonly isDevelopment: boolean;
   readonly log: Logger;
 }
@@ -112,7 +112,7 @@ export class SetupCommands {
   ): Promise<Exit> {
     const { catalogue, isDevelopment, log } = this.#options;
     const { entry } = catalogue.driven(session.agentType);
-    if (given.isolation === undefined && !isDevelopment && !runsCommands(entry)) {
+    if (given.isolation === undefined && !isDevelopment && !catalogue.runsCommands(session.agentType)) {
       return { exitCode: null, message: "The set-up command needs a sandbox, or an agent that runs commands on the gateway's machine." };
     }
     const sandbox = createSandbox({
@@ -148,10 +148,6 @@ export class SetupCommands {
       await sandbox.close();
     }
   }
-}
-
-function runsCommands(entry: AgentConfig | undefined): boolean {
-  return entry?.runtime === "acp" || (entry?.runtime === "ensemble" && (entry.tools?.includes("run") ?? true));
 }
 
 async function collect(pipe: Readable, secrets: SecretValues, output: SetupOutput): Promise<void> {

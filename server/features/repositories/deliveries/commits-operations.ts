@@ -18,9 +18,13 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
   readonly #origins: Pick<Origins, "ofSession">;
   readonly #devMode: boolean;
 
-  constructor({ storage, config }: Pick<ModuleContext, "storage" | "config">, parts: SessionParts, origins: Pick<Origins, "ofSession">) {
+  constructor(
+    { storage, config, gateways }: Pick<ModuleContext, "storage" | "config" | "gateways">,
+    parts: SessionParts,
+    origins: Pick<Origins, "ofSession">,
+  ) {
     this.#committer = new Committer(parts);
-    this.#deliveries = new Deliveries(storage, parts.git.checkpoints);
+    this.#deliveries = new Deliveries(storage, parts.git.checkpoints, gateways.queue("deliveries"));
     this.#origins = origins;
     this.#devMode = config.devMode;
   }

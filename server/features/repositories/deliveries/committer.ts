@@ -33,7 +33,9 @@ export class Committer {
     if (before === null) throw noRepository();
     if (before.tree !== tree) throw new GatewayError("CONFLICT", "The files have changed since they were reviewed. Review them again.");
     const store = await checkpoints.storeOf(tenantId, session.record);
-    const runsHooks = this.#runsHooks(session.record.agentType);
+    const { agentType } = session.record;
+    // Without isolation, a hook would let an agent that may only write files run commands with the gateway's rights.
+    const runsHooks = this.#parts.sandboxPolicy.isolationOf(agentType) !== undefined || this.#parts.catalogue.runsCommands(agentType);
     const plan = { ...(await planTrees(store, before, paths)), store: store.git, head: before.head, message, author, runsHooks };
     const committing = sandboxes.use(tenantId, session.record, {}, (place) => commitInWorkspace(place, plan));
     const [outcome] = await Promise.allSettled([committing]);
@@ -50,14 +52,6 @@ export class Committer {
     session.append([{ type: "commit.created", commit, subject: summary?.subject ?? subjectOf(message), userId }]);
     session.log.keepAnswer(call.keptAnswer({ status: 200, body: receipt }));
     return receipt;
-  }
-
-  /** Without isolation, a hook would let an agent that may only write files run commands with the gateway's rights. */
-  #runsHooks(agentType: string): boolean {
-    const { catalogue, sandboxPolicy } = this.#parts;
-    if (sandboxPolicy.isolationOf(agentType) !== undefined) return true;
-    const entry = catalogue.entries.get(agentType);
-    return entry === undefined || !("tools" in entry) || entry.tools?.includes("run") !== false;
   }
 }
 

@@ -11,6 +11,7 @@ import { expectNoNewFilters } from "./new-filters.ts";
 import { overlayTree, setEntries } from "./overlay-tree.ts";
 import { type States, withSharedCommits } from "./shared-commits.ts";
 import { filesConflict, type Staging } from "./staging.ts";
+import { writeFolder } from "./write-folder.ts";
 
 /** A path that the session has changed. */
 interface Candidate extends Pick<TreeChange, "path" | "bytes" | "after"> {
@@ -25,9 +26,10 @@ const TEMPORARY_INDEX = ["core.splitIndex", "core.sparseCheckout", "core.ignoreS
  * Applies the work of a session to the working files of the folder, or changes nothing. The folder's index and objects stay unchanged.
  *
  * @param states its bases are those that the folder's files may stem from
+ * @returns whether a file has changed
  * @throws GatewayError CONFLICT
  */
-export async function deliverApply(staging: Staging, states: States): Promise<void> {
+export async function deliverApply(staging: Staging, states: States): Promise<boolean> {
   const { bare, scratch } = staging;
   const { bases, target } = await withSharedCommits(staging, states);
   const candidates = await candidatesOf(bare, bases, target);
@@ -54,12 +56,14 @@ export async function deliverApply(staging: Staging, states: States): Promise<vo
     const cause = "The work conflicts with changed, untracked, ignored or protected files of the folder";
     throw filesConflict("/how", lost, cause, "Move them, or deliver the work as a branch.");
   }
+  if (changes.length === 0) return false;
   await expectNoNewFilters(staging, changes);
   const blobs = changes.flatMap(({ after }) => after?.id ?? []);
   await copyLfsContent(staging, blobs, true);
   const result = await overlayTree(bare, join(scratch, "result"), current, changes);
   // Before it writes, git checks that no file has changed since it was read.
-  expectSuccess(await git.run(["read-tree", "-m", "-u", current, result]), "The files cannot be written.");
+  await writeFolder(staging, { changes, write: () => git.run(["read-tree", "-m", "-u", current, result]) });
+  return true;
 }
 
 async function candidatesOf(git: Git, bases: readonly string[], target: string): Promise<Candidate[]> {

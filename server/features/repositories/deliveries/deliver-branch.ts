@@ -14,13 +14,14 @@ const REBASE_FILES = ["rebase-merge/head-name", "rebase-apply/head-name"];
  * Sets a branch of the folder to a commit. Changes no other ref, and no file.
  *
  * @param replaces the commit of the branch that may be lost
+ * @returns whether the branch has changed
  * @throws GatewayError CONFLICT
  */
-export async function deliverBranch(staging: Staging, branch: string, commit: string, replaces: string | undefined): Promise<void> {
+export async function deliverBranch(staging: Staging, branch: string, commit: string, replaces: string | undefined): Promise<boolean> {
   const { git, bare } = staging;
   const ref = `refs/heads/${branch}`;
   const [current = null] = await resolveRevisions(git, [ref]);
-  if (current === commit) return;
+  if (current === commit) return false;
   if (await isCheckedOut(staging, ref)) {
     const advice = "Merge the work instead, or switch to another branch there.";
     throw new GatewayError("CONFLICT", `The branch ${branch} is checked out in the folder or one of its worktrees. ${advice}`);
@@ -34,6 +35,7 @@ export async function deliverBranch(staging: Staging, branch: string, commit: st
   await copyLfsContent(staging, objects, false);
   await addObjects(staging, objects);
   await git.bytes(["update-ref", "--no-deref", "--create-reflog", "-m", "diminuendo: deliver", ref, commit, current ?? ""]);
+  return true;
 }
 
 async function isCheckedOut({ git, commonDir }: Staging, ref: string): Promise<boolean> {

@@ -2,15 +2,24 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { decodePath, splitBytes } from "../../../sessions/changes/git-text.ts";
-import { mergeBase, resolveRevisions, treeOf } from "../../../sessions/changes/store-queries.ts";
+import { mergeBase, resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
-import { configVariables, expectSuccess } from "../../../sessions/git/git.ts";
+import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
+import { configVariables } from "../../../sessions/git/git.ts";
 import { NO_PROGRAMS } from "../origins/user-git.ts";
 import { FolderFiles } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
 import { mergeTree } from "./merge-tree.ts";
 import { expectNoNewFilters } from "./new-filters.ts";
 import { addObjects, filesConflict, newObjects, type Staging } from "./staging.ts";
+import { writeFolder } from "./write-folder.ts";
+
+/** The folder's branch after a merge. */
+interface Merged {
+  readonly branch: string;
+  readonly commit: string;
+  readonly isChanged: boolean;
+}
 
 /** Entries of `.git` that show an unfinished operation. */
 const OPERATIONS = {
@@ -27,13 +36,14 @@ const OPERATIONS = {
  * @param source name of the session's branch, for the message
  * @throws GatewayError CONFLICT, INVALID_STATE
  */
-export async function deliverMerge(staging: Staging, source: string, commit: string): Promise<{ branch: string; commit: string }> {
+export async function deliverMerge(staging: Staging, source: string, commit: string): Promise<Merged> {
   const { git, bare } = staging;
   const branch = await currentBranch(staging);
   const [head = null] = await resolveRevisions(git, ["HEAD"]);
   const merged = head === null ? commit : await merge(staging, { branch, head, source, commit });
-  if (merged === head) return { branch, commit: merged };
-  const changes = await changedPaths(bare, await treeOf(bare, head), merged);
+  if (merged === head) return { branch, commit: merged, isChanged: false };
+  const before = head ?? EMPTY_TREE;
+  const changes = await changedPaths(bare, before, merged);
   await expectNoNewFilters(staging, changes);
   await expectUntouched(staging, changes);
   const objects = await newObjects(staging, merged);
@@ -42,8 +52,13 @@ export async function deliverMerge(staging: Staging, source: string, commit: str
   // The options of the branch could ask for a squash.
   const environment = { ...configVariables([...NO_PROGRAMS, [`branch.${branch}.mergeOptions`, ""]]), GIT_REFLOG_ACTION: `merge ${source}` };
   const options = ["--quiet", "--ff-only", "--no-overwrite-ignore", "--no-autostash", "--no-stat"];
-  expectSuccess(await git.run(["merge", ...options, merged], { environment }), "The merge has failed in the folder.");
-  return { branch, commit: merged };
+  await writeFolder(staging, {
+    changes,
+    write: () => git.run(["merge", ...options, merged], { environment }),
+    // Git writes the index before the branch, which may be locked.
+    revert: () => git.bytes(["read-tree", "-i", "-m", merged, before]),
+  });
+  return { branch, commit: merged, isChanged: true };
 }
 
 async function currentBranch({ git, gitDir }: Staging): Promise<string> {

@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import type { DeliveryReceipt, NewDelivery } from "../../../../generated/gateway/types.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
-import { SerialQueue } from "../../../core/util/serial-queue.ts";
+import type { Queue } from "../../../core/util/serial-queue.ts";
 import { CheckpointHistory } from "../../../sessions/changes/checkpoint-history.ts";
 import { isSessionCommit, resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore, Checkpoints } from "../../../sessions/git/checkpoints.ts";
@@ -31,9 +31,11 @@ export class Deliveries {
   readonly #storage: Storage;
   readonly #checkpoints: Checkpoints;
   readonly #history: CheckpointHistory;
-  readonly #queue = new SerialQueue();
+  readonly #queue: Queue;
 
-  constructor(storage: Storage, checkpoints: Checkpoints) {
+  /** @param queue orders the deliveries to a folder on all gateways */
+  constructor(storage: Storage, checkpoints: Checkpoints, queue: Queue) {
+    this.#queue = queue;
     this.#storage = storage;
     this.#checkpoints = checkpoints;
     this.#history = new CheckpointHistory(storage);
@@ -49,16 +51,17 @@ export class Deliveries {
       if ((await store.read(commit)) === null) throw new GatewayError("NOT_FOUND", `The session has no commit ${commit}.`);
       if (how !== "apply") throw new GatewayError("INVALID_STATE", "A checkpoint can only be applied. Commit the files first.");
     }
-    const run = async (staging: Staging): Promise<DeliveryReceipt> => {
-      if (how === "merge") return { how, ...(await deliverMerge(staging, branch, commit)) };
+    const run = async (staging: Staging): Promise<Omit<DeliveryReceipt, "how"> & { isChanged: boolean }> => {
+      if (how === "merge") return deliverMerge(staging, branch, commit);
       if (how === "apply")
-        return deliverApply(staging, { bases: await this.#basesOf(session, store), target: commit }).then(() => ({ how }));
-      return deliverBranch(staging, branch, commit, replaces).then(() => ({ how, branch, commit }));
+        return { isChanged: await deliverApply(staging, { bases: await this.#basesOf(session, store), target: commit }) };
+      return { branch, commit, isChanged: await deliverBranch(staging, branch, commit, replaces) };
     };
     const { layout } = this.#storage;
     const [workspace, scratch] = [resolve(layout.workspace(session.record.id)), resolve(layout.session(session.record.id), "delivery")];
     return this.#queue.run(folder, async () => {
-      const receipt = await withStaging({ folder, workspace, scratch, store: store.path, author }, run);
+      const { isChanged, ...place } = await withStaging({ folder, workspace, scratch, store: store.path, author }, run);
+      const receipt = { how, ...place, ...(isChanged ? {} : { unchanged: true }) };
       if (session.deletion !== null) return receipt;
       session.append([
         { type: "commit.delivered", commit, how, ...(receipt.branch === undefined ? {} : { branch: receipt.branch }), userId },

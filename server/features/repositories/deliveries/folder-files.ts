@@ -18,9 +18,13 @@ export class FolderFiles {
 
   /** Whether a path is a file or link that belongs to the folder's own repository. */
   async hasFile(bytes: Buffer): Promise<boolean> {
-    const path = bytes.toString("latin1");
+    return (await this.kindAt(bytes.toString("latin1"))) === "file";
+  }
+
+  /** Returns `absent` also for a path below a link or another repository. */
+  async kindAt(path: string): Promise<Kind> {
     const reached = await this.#reach(path);
-    return reached.path === path && reached.kind === "file";
+    return reached.path === path ? reached.kind : "absent";
   }
 
   /**
@@ -59,14 +63,14 @@ export class FolderFiles {
   }
 
   async #readKind(path: string): Promise<Kind> {
-    const facts = await lstat(this.#absolute(path)).catch(nullIfMissing);
+    const facts = await lstat(this.absolute(path)).catch(nullIfMissing);
     if (!facts?.isDirectory()) return facts === null ? "absent" : "file";
-    return (await lstat(this.#absolute(`${path}/.git`)).catch(nullIfMissing)) === null ? "folder" : "repository";
+    return (await lstat(this.absolute(`${path}/.git`)).catch(nullIfMissing)) === null ? "folder" : "repository";
   }
 
   async #filesIn(folder: string): Promise<string[]> {
     const files: string[] = [];
-    for (const name of await readdir(this.#absolute(folder), "latin1")) {
+    for (const name of await readdir(this.absolute(folder), "latin1")) {
       const path = `${folder}/${name}`;
       for (const file of (await this.#kindOf(path)) === "folder" ? await this.#filesIn(path) : [path]) files.push(file);
     }
@@ -74,13 +78,13 @@ export class FolderFiles {
   }
 
   #isWritable(folder: string): Promise<boolean> {
-    return access(this.#absolute(folder), constants.W_OK).then(
+    return access(this.absolute(folder), constants.W_OK).then(
       () => true,
       () => false,
     );
   }
 
-  #absolute(path: string): Buffer {
+  absolute(path: string): Buffer {
     return Buffer.concat([this.#root, Buffer.from(path, "latin1")]);
   }
 }

@@ -10,7 +10,7 @@ import { sh, startReview } from "./testing/test-review.ts";
 test("changes equal a pull request after merging main, git replace, a rewind, and the end of the base", async () => {
   const folder = await createRepository({ a: "1\n" });
   await sh(folder, "git checkout -qb topic");
-  const { client, session, call, changes, paths, turn } = await startReview(folder);
+  const { client, session, call, changes, paths, turn, work } = await startReview(folder);
   await turn("echo 2 > a; git commit -qam Two");
   await client.next("session_updated", (event) => event.session.changes?.files === 1);
   await commitFiles(folder, { colleague: "x\n" });
@@ -34,39 +34,49 @@ test("changes equal a pull request after merging main, git replace, a rewind, an
   await call("POST", "/deliveries", { commit: merged.head, how: "merge" });
   expect(await paths()).toEqual([]);
   await sh(folder, "git checkout -q main; git branch -qD topic");
+  // With a commit of its own, the review waits for a slow fetch.
+  await work("git commit -q --allow-empty -m More");
   expect(await changes()).toMatchObject({ totals: { files: 2 }, warning: expect.stringContaining("no longer exists") });
   await rename(folder, `${folder}-moved`);
   await call("POST", "/archive");
   expect(await changes()).toMatchObject({ totals: { files: 2 }, warning: expect.stringContaining("may appear as changes") });
 });
 
-test("an uncommitted merge of main is not the agent's work", async () => {
+test("changes follow a tag, an uncommitted merge, a rewritten base, a squash and an unrelated history", async () => {
   const folder = await createRepository({ a: "1\n" });
-  const { paths, work } = await startReview(folder);
+  await sh(folder, "git tag -am One v1; echo b > b; git add b; git commit -qm B");
+  const { session, changes, paths, work, another } = await startReview(folder);
+  const tagged = await another({ ref: "v1" });
+  for (const run of [tagged.work, work]) await run("echo c > c; git add c; git commit -qm C");
+  expect(await tagged.changes()).toMatchObject({ items: [{ path: "c" }], commits: [{ subject: "C" }] });
+  await sh(folder, "echo amended > b; git commit -qa --amend -m Rewritten");
+  expect(await paths()).toEqual(["b", "c"]);
+
+  // The remedy that the manual gives.
+  const rebase = `git fetch -q '${folder}' +main:refs/remotes/origin/main; git rebase -q --onto origin/main HEAD~`;
+  await work(rebase);
+  expect(await changes()).toMatchObject({ items: [{ path: "c" }], commits: [{ subject: "C" }] });
+  await sh(folder, `git fetch -q '${session.workspace}' HEAD; git merge -q --squash FETCH_HEAD; git commit -qm Squashed`);
+  await work(`echo ours > a; git commit -qam Ours; ${rebase}`);
+  expect(await changes()).toMatchObject({ items: [{ path: "a" }], commits: [{ subject: "Ours" }] });
+
   const main = await commitFiles(folder, { a: "theirs\n", colleague: "x\n" });
-  await work(`echo ours > a; git commit -qam Ours; git fetch -q '${folder}'; git merge ${main} || true`);
+  await work(`git fetch -q '${folder}'; git merge ${main} || true`);
   expect(await paths()).toEqual(["a"]);
   await work("git checkout -q --theirs a; git add a");
   expect(await paths()).toEqual([]);
-});
 
-test("changes follow a tag, a rewritten base and an unrelated history", async () => {
-  const folder = await createRepository({ a: "1\n" });
-  await sh(folder, "git tag -am One v1; echo b > b; git add b; git commit -qm B");
-  const [tagged, { changes, paths, work }] = await Promise.all([startReview(folder, { ref: "v1" }), startReview(folder)]);
-  for (const run of [tagged.work, work]) await run("echo c > c; git add c; git commit -qm C");
-  expect(await tagged.changes()).toMatchObject({ items: [{ path: "c" }], commits: [{ subject: "C" }] });
-  await sh(folder, "git commit -q --amend -m Rewritten");
-  expect(await paths()).toEqual(["b", "c"]);
-  await work("git checkout -q --orphan alone; git commit -qm Alone");
-  expect(await changes()).toMatchObject({ items: [{ path: "c" }], warning: expect.stringContaining("no commit in common") });
+  await tagged.work("git checkout -q --orphan alone; git commit -qm Alone");
+  expect(await tagged.changes()).toMatchObject({ items: [{ path: "c" }], warning: expect.stringContaining("no commit in common") });
 });
 
 test("every kind of file is listed, compared and patched, and later pages keep their trees", async () => {
   const folder = await createRepository({ old: "1\n2\n3\n4\n5\n", run: "x\n", crlf: "a\r\nb\r\n", gone: "bye" });
+  await sh(folder, "git config core.hooksPath hooks");
   const { gateway, url, call, changes, work } = await startReview(folder);
   await work(`mv old ':(new) "ü"'; chmod +x run; rm gone; ln -s /etc/hostname link; printf 'a\\r\\nc\\r\\n' > crlf; printf '\\0' > bin
-    printf 'caf\\351\\n' > "$(printf 'n\\351')"; echo '* -diff' > .gitattributes; mkdir .husky; echo x > .husky/pre-push; seq 700000 > huge`);
+    printf 'caf\\351\\n' > "$(printf 'n\\351')"; echo '* -diff' > .gitattributes; mkdir .husky hooks
+    echo x > .husky/pre-push; echo y > hooks/post-merge; seq 700000 > huge`);
   const first = await changes("limit=4");
   await work("echo later > later");
   const rest = await changes(`cursor=${first.nextCursor}`);
@@ -77,6 +87,7 @@ test("every kind of file is listed, compared and patched, and later pages keep t
     { path: "bin", binary: true },
     { path: "crlf", additions: 1, deletions: 1, binary: false },
     { path: "gone", change: "deleted" },
+    { path: "hooks/post-merge", hook: true },
     { path: "huge", additions: 700000 },
     { path: "link", mode: "link" },
     { path: "n\\xe9" },
@@ -97,16 +108,22 @@ test("every kind of file is listed, compared and patched, and later pages keep t
 test("a commit has the reviewed files, runs hooks, and leaves the other files as they were", async () => {
   const folder = await createRepository({ a: "1\n", b: "1\n" });
   await sh(folder, "git config user.name Grace; git config user.email grace@example.com");
-  const { client, session, call, changes, paths, work } = await startReview(folder);
-  const commit = async (fields: object = {}) =>
-    call<CommitReceipt>("POST", "/commits", { message: "#1 Fix", tree: (await changes("scope=uncommitted")).to, ...fields });
+  const { client, session, call, paths, work } = await startReview(folder);
+  const commit = async (fields: object = {}) => {
+    const files = await work("export GIT_INDEX_FILE=.git/files; git add -A; git write-tree");
+    return call<CommitReceipt>("POST", "/commits", { message: "#1 Fix", tree: files, ...fields });
+  };
   const hook = (script: string) =>
     work(`mkdir -p .git/hooks; cd .git/hooks; echo '#!/bin/sh\n${script}' > pre-commit; chmod +x pre-commit`);
-  const { to: outdated } = await changes();
+  const outdated = await work("git write-tree");
   await work("echo 2 > a; echo staged > b; git add b; echo 3 > b; echo new > '*'");
   expect(await commit({ tree: outdated })).toMatchObject({ code: "CONFLICT" });
   await hook("echo Lint failed; exit 1");
-  expect(await commit()).toMatchObject({ code: "INVALID_STATE", details: [{ message: "Lint failed" }] });
+  expect(await commit()).toMatchObject({
+    code: "INVALID_STATE",
+    detail: expect.not.stringContaining("Lint"),
+    details: [{ path: "/body", message: "Lint failed" }],
+  });
   expect(await work("git status --porcelain")).toBe(" M a\nMM b\n?? *");
 
   await hook("true");

@@ -75,8 +75,15 @@ export async function addObjects({ git, bare }: Staging, objects: readonly strin
  * @param field `/commit` if the agent can remove the cause, `/how` if it is in the folder
  */
 export function filesConflict(field: "/commit" | "/how", paths: readonly string[], cause: string, advice: string): GatewayError {
-  const files = [...new Set(paths)].sort();
-  const count = files.length === 1 ? "1 file" : `${files.length} files`;
-  const details = files.slice(0, MAX_NAMED).map((message) => ({ path: field, message }));
-  return new GatewayError("CONFLICT", `${cause} (${count}). Nothing was changed. ${advice}`, { details });
+  const { size } = new Set(paths);
+  const count = size === 1 ? "1 file" : `${size} files`;
+  return new GatewayError("CONFLICT", `${cause} (${count}). Nothing was changed. ${advice}`, { details: fileDetails(field, paths) });
+}
+
+/** Returns the details by which an error names files. */
+export function fileDetails(field: string, paths: readonly string[]): { path: string; message: string }[] {
+  return [...new Set(paths)]
+    .sort()
+    .slice(0, MAX_NAMED)
+    .map((message) => ({ path: field, message }));
 }

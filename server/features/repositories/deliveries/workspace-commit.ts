@@ -114,5 +114,5 @@ async function updateIndex(git: Git, { head, headTree, isPartial }: PlannedCommi
 function rejection(summary: string, output: readonly string[]): GatewayError {
   const lines = output.map((line) => line.replace(COLOURS, "").trim()).filter((line) => line !== "");
   const details = lines.map((line) => ({ path: "", message: safeMessage(line) }));
-  return new GatewayError("INVALID_STATE", safeMessage([summary, ...lines.slice(-3)].join(" ")), details.length === 0 ? {} : { details });
+  return new GatewayError("INVALID_STATE", summary, details.length === 0 ? {} : { details });
 }

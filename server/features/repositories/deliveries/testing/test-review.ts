@@ -15,9 +15,15 @@ export async function sh(cwd: string, script: string): Promise<string> {
 
 /** Starts a gateway with a session on a folder. */
 export async function startReview(folder: string, source: Omit<SourceReference, "repositoryId"> = {}, env: Record<string, string> = {}) {
-  const { gateway, client, open, shell } = await startClones(env);
-  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
-  const session = await open({ source: { repositoryId, ...source } });
+  const clones = await startClones(env);
+  const { id: repositoryId } = await registerRepository(clones.gateway, { kind: "folder", location: folder });
+  /** Opens a further session on the folder. */
+  const another = (given: typeof source) => openReview(clones, { repositoryId, ...given });
+  return { ...(await another(source)), another };
+}
+
+async function openReview({ gateway, client, open, shell }: Awaited<ReturnType<typeof startClones>>, source: SourceReference) {
+  const session = await open({ source });
   const url = `/api/v1/sessions/${session.id}`;
   async function call<Body>(method: string, path: string, body?: object): Promise<Body & Partial<ProblemDetails>> {
     return (await gateway.request(method, url + path, body === undefined ? {} : { body })).json() as never;
