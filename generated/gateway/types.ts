@@ -1865,6 +1865,8 @@ export interface DeliveryReceipt {
   branch?: string;
   /** Newest commit of that branch. Absent for `apply`. */
   commit?: GitObjectId;
+  /** True if the folder already had the work, so that nothing has changed. Absent otherwise. */
+  unchanged?: boolean;
 }
 
 /** A deterministic agent that is built into the gateway and needs no network. */

@@ -9,6 +9,11 @@ import { harmless, oneLine } from "../style.ts";
 const PAGE_SIZE = 200;
 const SUBJECT_LENGTH = 80;
 const SHORT_HASH = 10;
+const SKIP_REASONS = {
+  size: "is left out: it is too large",
+  repository: "is left out: it is a repository",
+  submodule: "is a submodule with uncommitted changes, which are left out",
+};
 
 export const COMMANDS = [
   command({
@@ -114,7 +119,7 @@ function table({ items, totals, commits, to }: ChangedFilePage): string {
 }
 
 function warningOf({ warning, skipped = [] }: ChangedFilePage): { warning?: string } {
-  const lines = skipped.map(({ path, reason }) => `${shown(path)} is left out: it is ${reason === "size" ? "too large" : "a repository"}.`);
+  const lines = skipped.map(({ path, reason }) => `${shown(path)} ${SKIP_REASONS[reason]}.`);
   if (warning !== undefined) lines.push(harmless(warning));
   return lines.length === 0 ? {} : { warning: lines.join("\n") };
 }

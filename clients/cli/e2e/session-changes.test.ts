@@ -13,7 +13,7 @@ test("the work of an agent is reviewed, committed and merged into a folder", asy
   const folder = await mkdtemp(join(tmpdir(), "changes-"));
   onTestFinished(() => rm(folder, { recursive: true, force: true }));
   const sh = async (script: string) => (await promisify(execFile)("sh", ["-ec", script], { cwd: folder })).stdout;
-  await sh("git init -qb main; git -c user.name=Ada -c user.email=ada@example.com commit -q --allow-empty -m First");
+  await sh("mkdir below; git init -qb main; git -c user.name=Ada -c user.email=ada@example.com commit -q --allow-empty -m First");
   const repository = (await run("repositories", "add", folder)).output.trim();
   const id = (await run("sessions", "create", "--agent", "coding-agent", "--mode", "auto", "--source", repository)).output.trim();
   expect(await run("run", "Write a greeting", "--session", id)).toMatchObject({ code: 0 });
@@ -30,10 +30,11 @@ test("the work of an agent is reviewed, committed and merged into a folder", asy
   await sh("echo mine > hello.mjs");
   expect((await run("sessions", "deliver", id, "--how", "merge")).errors).toContain("(CONFLICT)\n  hello.mjs");
   await sh("rm hello.mjs");
-  expect(await run("sessions", "deliver", id, "--how", "merge")).toMatchObject({ code: 0, errors: expect.stringContaining("Merged") });
+  const merge = () => run("sessions", "deliver", id, "--how", "merge", "--commit", commit.slice(0, 10));
+  const notes = (await Promise.all([merge(), merge()])).map(({ errors }) => errors).sort();
+  expect(notes).toEqual([expect.stringMatching(/^Merged/), expect.stringMatching(/^Nothing has changed/)]);
   expect(await sh("git status --porcelain; git rev-parse main")).toBe(commit);
 
-  await sh("mkdir below");
   const [shown, forked] = await Promise.all([run("repositories", "show", join(folder, "below")), run("sessions", "fork", id)]);
   expect(shown.output).toContain(repository);
   expect(forked.output.trim()).not.toBe(id);

@@ -1426,6 +1426,8 @@ export interface DeliveryReceipt {
   branch?: string;
   /** Newest commit of that branch. Absent for `apply`. */
   commit?: GitObjectId;
+  /** True if the folder already had the work, so that nothing has changed. Absent otherwise. */
+  unchanged?: boolean;
 }
 
 /** Result of checking a dependency of the gateway. */

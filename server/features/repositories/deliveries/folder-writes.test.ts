@@ -31,9 +31,9 @@ async function startWork(folder: string, uncommitted = "true") {
   /** Returns the files that a delivery is rejected for, after checking that it has changed nothing. */
   const rejected = async (how: "merge" | "apply") => {
     const before = await fingerprint(folder);
-    const { code, details = [] } = (await deliver(how).catch((error: unknown) => error)) as GatewayError;
+    const { code, data } = (await deliver(how).catch((error: unknown) => error)) as GatewayError;
     expect(await fingerprint(folder)).toEqual(before);
-    return [code, ...details.map(({ path, message }) => `${path} ${message}`)];
+    return [code, ...(data.details ?? []).map(({ path, message }) => `${path} ${message}`)];
   };
   return { work, deliver, rejected };
 }

@@ -1,6 +1,6 @@
 import { isAbsolute, relative, resolve, sep } from "node:path";
 import type { Command } from "../../../agents/process/process-group.ts";
-import { configVariables, Git, OUTSIDE } from "../../../sessions/git/git.ts";
+import { configVariables, Git, NO_HOOKS, OUTSIDE } from "../../../sessions/git/git.ts";
 
 /** Name and address for a commit. */
 export interface Author {
@@ -13,8 +13,7 @@ const USER_SETTINGS = ["GIT_CONFIG_GLOBAL", "GIT_CONFIG_NOSYSTEM", "GIT_ATTR_NOS
 
 /** Settings under which git starts no program but the user's own filters, and does nothing but what it was asked for. */
 export const NO_PROGRAMS = [
-  ["core.hooksPath", "/dev/null"],
-  ["core.fsmonitor", "false"],
+  ...NO_HOOKS,
   ["core.safecrlf", "false"],
   ["submodule.recurse", "false"],
   ["maintenance.auto", "false"],

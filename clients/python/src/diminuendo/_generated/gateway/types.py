@@ -2593,6 +2593,8 @@ class DeliveryReceipt(TypedDict):
     """Branch of the folder that has the work now. Absent for `apply`."""
     commit: NotRequired[GitObjectId]
     """Newest commit of that branch. Absent for `apply`."""
+    unchanged: NotRequired[bool]
+    """True if the folder already had the work, so that nothing has changed. Absent otherwise."""
 
 
 class DependencyCheck(TypedDict):
