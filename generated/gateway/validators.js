@@ -314,10 +314,10 @@ return errors === 0;
 }
 
 export const CreateSession = validate13;
-const schema18 = {"description":"Creates a session. The agent is not started yet; the first turn starts it.","type":"object","properties":{"type":{"type":"string","const":"create_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"agentType":{"description":"Type of agent to run, as listed in the agent catalogue. Fails with `AGENT_NOT_FOUND` if unknown. Required unless the\nproject has a default.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Display name of the session. A session without one is named after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to. By default it belongs to none.","$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"description":"Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"description":"Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.","$ref":"spec://protocol/#/$defs/SourceReference"},"settings":{"description":"Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the\nagent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"mcpServers":{"description":"MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}}},"required":["type"],"$id":"spec://export/CreateSession"};
+const schema18 = {"description":"Creates a session. The agent is not started yet; the first turn starts it.","type":"object","properties":{"type":{"type":"string","const":"create_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"agentType":{"description":"Type of agent to run, as listed in the agent catalogue. Fails with `AGENT_NOT_FOUND` if unknown. Required unless the\nproject has a default.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Display name of the session. A session without one is named after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to. By default it belongs to none.","$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"description":"Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"description":"Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.","$ref":"spec://protocol/#/$defs/SourceReference"},"branchHint":{"description":"Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered\nrepository has its own branch.","$ref":"spec://protocol/#/$defs/SessionName"},"settings":{"description":"Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the\nagent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"mcpServers":{"description":"MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}}},"required":["type"],"$id":"spec://export/CreateSession"};
 const schema20 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
 const schema21 = {"description":"Display name of a session.","type":"string","minLength":1,"maxLength":200};
-const func20 = jsonBytes;
+const func21 = jsonBytes;
 const pattern1 = new RegExp("^[a-z0-9][a-z0-9._-]*$", "");
 const schema23 = {"description":"A repository that a session begins with.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"description":"Branch or tag to check out. By default the repository's default branch.","$ref":"spec://protocol/#/$defs/GitReference"}},"required":["owner","name"]};
 const schema24 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
@@ -547,8 +547,8 @@ validate16.errors = vErrors;
 return errors === 0;
 }
 
-const schema30 = {"description":"Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other\nfields here fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"Values of options by option ID, for example `model`.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}}},"required":[]};
-const schema31 = {"description":"Text value of an agent's option.","type":"string","maxLength":4096};
+const schema31 = {"description":"Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other\nfields here fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"Values of options by option ID, for example `model`.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}}},"required":[]};
+const schema32 = {"description":"Text value of an agent's option.","type":"string","maxLength":4096};
 
 function validate18(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -685,9 +685,9 @@ validate18.errors = vErrors;
 return errors === 0;
 }
 
-const schema32 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[]};
-const schema33 = {"description":"An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.","type":"string","maxLength":16384};
-const schema36 = {"description":"Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events.","type":"string","enum":["stdio","http","sse"]};
+const schema33 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[]};
+const schema34 = {"description":"An argument, or the value of a variable or header, of an MCP server. It is stored encrypted and never returned.","type":"string","maxLength":16384};
+const schema37 = {"description":"Transport of an MCP server: `stdio` for a program, `http` for streamable HTTP, `sse` for HTTP with server-sent events.","type":"string","enum":["stdio","http","sse"]};
 
 function validate20(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -878,7 +878,7 @@ validate20.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://proto
 return false;
 }
 if(!(((data8 === "stdio") || (data8 === "http")) || (data8 === "sse"))){
-validate20.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema36.enum},message:"must be equal to one of the allowed values"}];
+validate20.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema37.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs22 === errors;
@@ -1112,16 +1112,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.settings !== undefined){
-let data7 = data.settings;
+if(data.branchHint !== undefined){
+let data7 = data.branchHint;
 const _errs21 = errors;
-if(!(validate18(data7, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
-vErrors = vErrors === null ? validate18.errors : vErrors.concat(validate18.errors);
-errors = vErrors.length;
+const _errs22 = errors;
+if(errors === _errs22){
+if(typeof data7 === "string"){
+if(data7.length > 200 && func2(data7) > 200){
+validate13.errors = [{instancePath:instancePath+"/branchHint",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
 }
 else {
-if(func20(data7) > 32768){
-validate13.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
+if(data7.length < 1){
+validate13.errors = [{instancePath:instancePath+"/branchHint",schemaPath:"spec://protocol/#/$defs/SessionName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate13.errors = [{instancePath:instancePath+"/branchHint",schemaPath:"spec://protocol/#/$defs/SessionName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1131,40 +1140,59 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.settings !== undefined){
+let data8 = data.settings;
+const _errs24 = errors;
+if(!(validate18(data8, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate18.errors : vErrors.concat(validate18.errors);
+errors = vErrors.length;
+}
+else {
+if(func21(data8) > 32768){
+validate13.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
+return false;
+}
+}
+var valid0 = _errs24 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.metadata !== undefined){
-let data8 = data.metadata;
-const _errs22 = errors;
-if(func20(data8) > 16384){
+let data9 = data.metadata;
+const _errs25 = errors;
+if(func21(data9) > 16384){
 validate13.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
-if(errors === _errs22){
-if(data8 && typeof data8 == "object" && !Array.isArray(data8)){
+if(errors === _errs25){
+if(data9 && typeof data9 == "object" && !Array.isArray(data9)){
 }
 else {
 validate13.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs22 === errors;
+var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.mcpServers !== undefined){
-let data9 = data.mcpServers;
-const _errs25 = errors;
-if(errors === _errs25){
-if(data9 && typeof data9 == "object" && !Array.isArray(data9)){
-for(const key0 in data9){
+let data10 = data.mcpServers;
 const _errs28 = errors;
-if(!(validate20(data9[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data9,parentDataProperty:key0,rootData}))){
+if(errors === _errs28){
+if(data10 && typeof data10 == "object" && !Array.isArray(data10)){
+for(const key0 in data10){
+const _errs31 = errors;
+if(!(validate20(data10[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data10,parentDataProperty:key0,rootData}))){
 vErrors = vErrors === null ? validate20.errors : vErrors.concat(validate20.errors);
 errors = vErrors.length;
 }
-var valid6 = _errs28 === errors;
-if(!valid6){
+var valid7 = _errs31 === errors;
+if(!valid7){
 break;
 }
 }
@@ -1174,10 +1202,11 @@ validate13.errors = [{instancePath:instancePath+"/mcpServers",schemaPath:"#/prop
 return false;
 }
 }
-var valid0 = _errs25 === errors;
+var valid0 = _errs28 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -1200,8 +1229,8 @@ return errors === 0;
 }
 
 export const RenameSession = validate22;
-const schema37 = {"description":"Renames a session.","type":"object","properties":{"type":{"type":"string","const":"rename_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"New display name of the session.","$ref":"spec://protocol/#/$defs/SessionName"}},"required":["type","sessionId","name"],"$id":"spec://export/RenameSession"};
-const schema39 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema38 = {"description":"Renames a session.","type":"object","properties":{"type":{"type":"string","const":"rename_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"New display name of the session.","$ref":"spec://protocol/#/$defs/SessionName"}},"required":["type","sessionId","name"],"$id":"spec://export/RenameSession"};
+const schema40 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate22(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RenameSession" */;
@@ -1327,7 +1356,7 @@ return errors === 0;
 }
 
 export const ArchiveSession = validate23;
-const schema41 = {"description":"Archives a session. Archived sessions accept no turns and are omitted from lists by default. Shuts down an idle\nagent. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Archiving an archived session has no effect.","type":"object","properties":{"type":{"type":"string","const":"archive_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/ArchiveSession"};
+const schema42 = {"description":"Archives a session. Archived sessions accept no turns and are omitted from lists by default. Shuts down an idle\nagent. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Archiving an archived session has no effect.","type":"object","properties":{"type":{"type":"string","const":"archive_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/ArchiveSession"};
 
 function validate23(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchiveSession" */;
@@ -1424,7 +1453,7 @@ return errors === 0;
 }
 
 export const UnarchiveSession = validate24;
-const schema44 = {"description":"Unarchives a session. Has no effect if the session is not archived.","type":"object","properties":{"type":{"type":"string","const":"unarchive_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/UnarchiveSession"};
+const schema45 = {"description":"Unarchives a session. Has no effect if the session is not archived.","type":"object","properties":{"type":{"type":"string","const":"unarchive_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/UnarchiveSession"};
 
 function validate24(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/UnarchiveSession" */;
@@ -1521,7 +1550,7 @@ return errors === 0;
 }
 
 export const DeleteSession = validate25;
-const schema47 = {"description":"Deletes a session permanently, including its log and workspace. A running turn is stopped and the agent is shut down.","type":"object","properties":{"type":{"type":"string","const":"delete_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/DeleteSession"};
+const schema48 = {"description":"Deletes a session permanently, including its log and workspace. A running turn is stopped and the agent is shut down.","type":"object","properties":{"type":{"type":"string","const":"delete_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/DeleteSession"};
 
 function validate25(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/DeleteSession" */;
@@ -1618,9 +1647,9 @@ return errors === 0;
 }
 
 export const JoinSession = validate26;
-const schema50 = {"description":"Subscribes the connection to the events of a session. After the reply, the events after `afterSeq` follow in order\nand each exactly once, then `session_synced`, then live events. Without `afterSeq` only live events follow. Joining a\nsession again restarts from the given cursor.\n\nIf the log cannot be read, an `error` with this `messageType` and without `ref` takes the place of `session_synced`,\nand the connection is no longer subscribed. Fails with `INVALID_STATE` if the connection has already joined\n`joinedSessions` other sessions.","type":"object","properties":{"type":{"type":"string","const":"join_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"afterSeq":{"description":"`seq` of the last event that the client has; 0 replays the whole log. Omit it to receive only live events.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"`epoch` of the log that `afterSeq` refers to. Clients that store a cursor SHOULD send it: if the log has another\nepoch, all events are replayed from 1 (`resume: \"reset\"`), so that a client never mixes the events of two logs.","$ref":"spec://protocol/#/$defs/Epoch"}},"required":["type","sessionId"],"$id":"spec://export/JoinSession"};
-const schema53 = {"description":"Non-negative integer.","type":"integer","minimum":0};
-const schema54 = {"description":"Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch.","type":"string","minLength":1,"maxLength":64};
+const schema51 = {"description":"Subscribes the connection to the events of a session. After the reply, the events after `afterSeq` follow in order\nand each exactly once, then `session_synced`, then live events. Without `afterSeq` only live events follow. Joining a\nsession again restarts from the given cursor.\n\nIf the log cannot be read, an `error` with this `messageType` and without `ref` takes the place of `session_synced`,\nand the connection is no longer subscribed. Fails with `INVALID_STATE` if the connection has already joined\n`joinedSessions` other sessions.","type":"object","properties":{"type":{"type":"string","const":"join_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"afterSeq":{"description":"`seq` of the last event that the client has; 0 replays the whole log. Omit it to receive only live events.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"`epoch` of the log that `afterSeq` refers to. Clients that store a cursor SHOULD send it: if the log has another\nepoch, all events are replayed from 1 (`resume: \"reset\"`), so that a client never mixes the events of two logs.","$ref":"spec://protocol/#/$defs/Epoch"}},"required":["type","sessionId"],"$id":"spec://export/JoinSession"};
+const schema54 = {"description":"Non-negative integer.","type":"integer","minimum":0};
+const schema55 = {"description":"Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch.","type":"string","minLength":1,"maxLength":64};
 
 function validate26(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/JoinSession" */;
@@ -1769,7 +1798,7 @@ return errors === 0;
 }
 
 export const LeaveSession = validate27;
-const schema55 = {"description":"Unsubscribes the connection from a session. Has no effect if the connection has not joined it.","type":"object","properties":{"type":{"type":"string","const":"leave_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/LeaveSession"};
+const schema56 = {"description":"Unsubscribes the connection from a session. Has no effect if the connection has not joined it.","type":"object","properties":{"type":{"type":"string","const":"leave_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/LeaveSession"};
 
 function validate27(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/LeaveSession" */;
@@ -1866,12 +1895,12 @@ return errors === 0;
 }
 
 export const RunTurn = validate28;
-const schema58 = {"description":"Runs a turn: sends a prompt to the session's agent and starts the agent if necessary. The reply `ack` means that the\nturn is accepted and recorded; it is sent before the turn's `turn_started`. Each turn has exactly one `turn_started`\nand exactly one end: `turn_complete`, `turn_stopped` or `turn_error`. Fails with `SESSION_ARCHIVED` if the session is\narchived.","type":"object","properties":{"type":{"type":"string","const":"run_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"text":{"description":"Prompt for the agent.","$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"description":"Idempotency key chosen by the client, unique for each turn of the session. If it was used before, no new turn\nstarts and the reply names the earlier turn with `duplicate: true`. A client that lost its connection can therefore\nsend the message again.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"description":"Action to take if another turn is running or queued.\n- `reject`: fail with `TURN_IN_PROGRESS`, unless the only other turn is being stopped or was started by the agent.\n- `queue`: run this turn after those accepted earlier. Queued turns survive a restart of the gateway.\n- `interrupt`: stop the running turn and run this one before the queued turns.\n\n`queue` and `interrupt` fail with `QUEUE_FULL` if `queuedTurns` turns are queued; the running turn is then not\nstopped.","type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"description":"Files to send with the prompt.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["type","sessionId","text"],"$id":"spec://export/RunTurn"};
-const schema61 = {"description":"Text that a user sends to an agent.","type":"string","minLength":1,"maxLength":100000};
-const schema62 = {"description":"Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value.","type":"string","minLength":1,"maxLength":64};
-const schema63 = {"description":"A file sent with a prompt.","anyOf":[{"$ref":"spec://protocol/#/$defs/InlineAttachment"},{"$ref":"spec://protocol/#/$defs/FileAttachment"}]};
-const schema64 = {"description":"A file sent with a prompt, including its content.","type":"object","properties":{"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`.","type":"string","minLength":1,"maxLength":127},"data":{"description":"Content of the file, in base64.","$ref":"spec://protocol/#/$defs/Base64"}},"required":["name","mimeType","data"]};
-const schema65 = {"description":"Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes.","type":"string","pattern":"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"};
+const schema59 = {"description":"Runs a turn: sends a prompt to the session's agent and starts the agent if necessary. The reply `ack` means that the\nturn is accepted and recorded; it is sent before the turn's `turn_started`. Each turn has exactly one `turn_started`\nand exactly one end: `turn_complete`, `turn_stopped` or `turn_error`. Fails with `SESSION_ARCHIVED` if the session is\narchived.","type":"object","properties":{"type":{"type":"string","const":"run_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"text":{"description":"Prompt for the agent.","$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"description":"Idempotency key chosen by the client, unique for each turn of the session. If it was used before, no new turn\nstarts and the reply names the earlier turn with `duplicate: true`. A client that lost its connection can therefore\nsend the message again.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"description":"Action to take if another turn is running or queued.\n- `reject`: fail with `TURN_IN_PROGRESS`, unless the only other turn is being stopped or was started by the agent.\n- `queue`: run this turn after those accepted earlier. Queued turns survive a restart of the gateway.\n- `interrupt`: stop the running turn and run this one before the queued turns.\n\n`queue` and `interrupt` fail with `QUEUE_FULL` if `queuedTurns` turns are queued; the running turn is then not\nstopped.","type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"description":"Files to send with the prompt.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["type","sessionId","text"],"$id":"spec://export/RunTurn"};
+const schema62 = {"description":"Text that a user sends to an agent.","type":"string","minLength":1,"maxLength":100000};
+const schema63 = {"description":"Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value.","type":"string","minLength":1,"maxLength":64};
+const schema64 = {"description":"A file sent with a prompt.","anyOf":[{"$ref":"spec://protocol/#/$defs/InlineAttachment"},{"$ref":"spec://protocol/#/$defs/FileAttachment"}]};
+const schema65 = {"description":"A file sent with a prompt, including its content.","type":"object","properties":{"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`.","type":"string","minLength":1,"maxLength":127},"data":{"description":"Content of the file, in base64.","$ref":"spec://protocol/#/$defs/Base64"}},"required":["name","mimeType","data"]};
+const schema66 = {"description":"Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes.","type":"string","pattern":"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"};
 const pattern15 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$", "");
 
 function validate30(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -1973,8 +2002,8 @@ validate30.errors = vErrors;
 return errors === 0;
 }
 
-const schema66 = {"description":"A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its\nown copy, so the uploaded file can be deleted afterwards.","type":"object","properties":{"name":{"description":"File name. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":127},"fileId":{"description":"ID of the uploaded file.","$ref":"spec://protocol/#/$defs/FileId"}},"required":["fileId"]};
-const schema67 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema67 = {"description":"A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its\nown copy, so the uploaded file can be deleted afterwards.","type":"object","properties":{"name":{"description":"File name. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":127},"fileId":{"description":"ID of the uploaded file.","$ref":"spec://protocol/#/$defs/FileId"}},"required":["fileId"]};
+const schema68 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate32(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2276,7 +2305,7 @@ validate28.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/proper
 return false;
 }
 if(!(((data5 === "reject") || (data5 === "queue")) || (data5 === "interrupt"))){
-validate28.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema58.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
+validate28.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema59.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -2334,7 +2363,7 @@ return errors === 0;
 }
 
 export const StopTurn = validate35;
-const schema68 = {"description":"Stops the running turn. The agent is asked to end the turn and is killed if it does not do so within\n`agentStopTimeout`. Fails with `NO_ACTIVE_TURN` if no turn is running.","type":"object","properties":{"type":{"type":"string","const":"stop_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/StopTurn"};
+const schema69 = {"description":"Stops the running turn. The agent is asked to end the turn and is killed if it does not do so within\n`agentStopTimeout`. Fails with `NO_ACTIVE_TURN` if no turn is running.","type":"object","properties":{"type":{"type":"string","const":"stop_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/StopTurn"};
 
 function validate35(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/StopTurn" */;
@@ -2431,7 +2460,7 @@ return errors === 0;
 }
 
 export const Steer = validate36;
-const schema71 = {"description":"Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted\nand continues with the guidance. Fails with `NO_ACTIVE_TURN` if no turn is running.","type":"object","properties":{"type":{"type":"string","const":"steer"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"content":{"description":"Guidance for the agent.","$ref":"spec://protocol/#/$defs/Prompt"}},"required":["type","sessionId","content"],"$id":"spec://export/Steer"};
+const schema72 = {"description":"Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted\nand continues with the guidance. Fails with `NO_ACTIVE_TURN` if no turn is running.","type":"object","properties":{"type":{"type":"string","const":"steer"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"content":{"description":"Guidance for the agent.","$ref":"spec://protocol/#/$defs/Prompt"}},"required":["type","sessionId","content"],"$id":"spec://export/Steer"};
 
 function validate36(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/Steer" */;
@@ -2557,9 +2586,9 @@ return errors === 0;
 }
 
 export const AnswerQuestion = validate37;
-const schema75 = {"description":"Answers a question or permission request of the agent. A question takes `answers`, or `optionId` if it offers\noptions; a permission request takes `optionId`. Only the first answer counts; later ones fail with\n`QUESTION_NOT_FOUND`.","type":"object","properties":{"type":{"type":"string","const":"answer_question"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"requestId":{"description":"Question or permission request to answer.","$ref":"spec://protocol/#/$defs/RequestId"},"answers":{"description":"Answers to a question, by the names of its `fields`.","type":"object","additionalProperties":true},"optionId":{"description":"The chosen option, one of the `options` of the request.","$ref":"spec://protocol/#/$defs/OptionId"},"dismissed":{"description":"True to decline the question or reject the permission. `answers` and `optionId` are then ignored.","type":"boolean","default":false}},"required":["type","sessionId","requestId"],"$id":"spec://export/AnswerQuestion"};
-const schema78 = {"description":"ID of a question or permission request from an agent. Unique within the session.","type":"string","minLength":1,"maxLength":128};
-const schema79 = {"description":"ID of an answer that can be chosen. Unique within the question or permission request.","type":"string","minLength":1,"maxLength":128};
+const schema76 = {"description":"Answers a question or permission request of the agent. A question takes `answers`, or `optionId` if it offers\noptions; a permission request takes `optionId`. Only the first answer counts; later ones fail with\n`QUESTION_NOT_FOUND`.","type":"object","properties":{"type":{"type":"string","const":"answer_question"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"requestId":{"description":"Question or permission request to answer.","$ref":"spec://protocol/#/$defs/RequestId"},"answers":{"description":"Answers to a question, by the names of its `fields`.","type":"object","additionalProperties":true},"optionId":{"description":"The chosen option, one of the `options` of the request.","$ref":"spec://protocol/#/$defs/OptionId"},"dismissed":{"description":"True to decline the question or reject the permission. `answers` and `optionId` are then ignored.","type":"boolean","default":false}},"required":["type","sessionId","requestId"],"$id":"spec://export/AnswerQuestion"};
+const schema79 = {"description":"ID of a question or permission request from an agent. Unique within the session.","type":"string","minLength":1,"maxLength":128};
+const schema80 = {"description":"ID of an answer that can be chosen. Unique within the question or permission request.","type":"string","minLength":1,"maxLength":128};
 
 function validate37(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AnswerQuestion" */;
@@ -2743,7 +2772,7 @@ return errors === 0;
 }
 
 export const GetHistory = validate38;
-const schema80 = {"description":"Returns the messages of the conversation. Pages go from newest to oldest; messages within a page are in chronological\norder.","type":"object","properties":{"type":{"type":"string","const":"get_history"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"beforeSeq":{"description":"Return only messages before this `seq`: the `nextBeforeSeq` of the previous page. Omit it for the newest messages.","type":"integer","minimum":1},"limit":{"description":"Maximum number of messages to return.","type":"integer","minimum":1,"maximum":500,"default":100}},"required":["type","sessionId"],"$id":"spec://export/GetHistory"};
+const schema81 = {"description":"Returns the messages of the conversation. Pages go from newest to oldest; messages within a page are in chronological\norder.","type":"object","properties":{"type":{"type":"string","const":"get_history"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"beforeSeq":{"description":"Return only messages before this `seq`: the `nextBeforeSeq` of the previous page. Omit it for the newest messages.","type":"integer","minimum":1},"limit":{"description":"Maximum number of messages to return.","type":"integer","minimum":1,"maximum":500,"default":100}},"required":["type","sessionId"],"$id":"spec://export/GetHistory"};
 
 function validate38(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GetHistory" */;
@@ -2888,7 +2917,7 @@ return errors === 0;
 }
 
 export const GetEvents = validate39;
-const schema83 = {"description":"Returns events of the session's log, oldest first.","type":"object","properties":{"type":{"type":"string","const":"get_events"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"afterSeq":{"description":"Return events after this `seq`; 0 starts at the beginning of the log.","$ref":"spec://protocol/#/$defs/Count","default":0},"limit":{"description":"Maximum number of events to return.","type":"integer","minimum":1,"maximum":1000,"default":500}},"required":["type","sessionId"],"$id":"spec://export/GetEvents"};
+const schema84 = {"description":"Returns events of the session's log, oldest first.","type":"object","properties":{"type":{"type":"string","const":"get_events"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"afterSeq":{"description":"Return events after this `seq`; 0 starts at the beginning of the log.","$ref":"spec://protocol/#/$defs/Count","default":0},"limit":{"description":"Maximum number of events to return.","type":"integer","minimum":1,"maximum":1000,"default":500}},"required":["type","sessionId"],"$id":"spec://export/GetEvents"};
 
 function validate39(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GetEvents" */;
@@ -3032,7 +3061,7 @@ return errors === 0;
 }
 
 export const Ping = validate40;
-const schema87 = {"description":"Checks that the connection is alive.","type":"object","properties":{"type":{"type":"string","const":"ping"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"ts":{"description":"Time on the client's clock, for measuring latency. The reply returns it as `clientTs`.","type":"number"}},"required":["type"],"$id":"spec://export/Ping"};
+const schema88 = {"description":"Checks that the connection is alive.","type":"object","properties":{"type":{"type":"string","const":"ping"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"ts":{"description":"Time on the client's clock, for measuring latency. The reply returns it as `clientTs`.","type":"number"}},"required":["type"],"$id":"spec://export/Ping"};
 
 function validate40(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/Ping" */;
@@ -3117,8 +3146,8 @@ return errors === 0;
 }
 
 export const ListFiles = validate41;
-const schema89 = {"description":"Lists a folder of the session's workspace.","type":"object","properties":{"type":{"type":"string","const":"list_files"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the folder, relative to the workspace; empty for the workspace itself.","$ref":"spec://protocol/#/$defs/WorkspacePath","default":""},"depth":{"description":"Number of folder levels to list. 1 lists only the direct entries of the folder.","type":"integer","minimum":1,"maximum":10,"default":1}},"required":["type","sessionId"],"$id":"spec://export/ListFiles"};
-const schema92 = {"description":"Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the\npath is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.","type":"string","maxLength":4096};
+const schema90 = {"description":"Lists a folder of the session's workspace.","type":"object","properties":{"type":{"type":"string","const":"list_files"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the folder, relative to the workspace; empty for the workspace itself.","$ref":"spec://protocol/#/$defs/WorkspacePath","default":""},"depth":{"description":"Number of folder levels to list. 1 lists only the direct entries of the folder.","type":"integer","minimum":1,"maximum":10,"default":1}},"required":["type","sessionId"],"$id":"spec://export/ListFiles"};
+const schema93 = {"description":"Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the\npath is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.","type":"string","maxLength":4096};
 
 function validate41(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ListFiles" */;
@@ -3262,7 +3291,7 @@ return errors === 0;
 }
 
 export const ReadFile = validate42;
-const schema93 = {"description":"Reads the current content of a file in the session's workspace.","type":"object","properties":{"type":{"type":"string","const":"read_file"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1}},"required":["type","sessionId","path"],"$id":"spec://export/ReadFile"};
+const schema94 = {"description":"Reads the current content of a file in the session's workspace.","type":"object","properties":{"type":{"type":"string","const":"read_file"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1}},"required":["type","sessionId","path"],"$id":"spec://export/ReadFile"};
 
 function validate42(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ReadFile" */;
@@ -3387,7 +3416,7 @@ return errors === 0;
 }
 
 export const GetFileHistory = validate43;
-const schema96 = {"description":"Lists the stored versions of a file, oldest first. Deleted files keep their versions. Files that `file_changed` does\nnot report have none.","type":"object","properties":{"type":{"type":"string","const":"file_history"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1}},"required":["type","sessionId","path"],"$id":"spec://export/GetFileHistory"};
+const schema97 = {"description":"Lists the stored versions of a file, oldest first. Deleted files keep their versions. Files that `file_changed` does\nnot report have none.","type":"object","properties":{"type":{"type":"string","const":"file_history"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1}},"required":["type","sessionId","path"],"$id":"spec://export/GetFileHistory"};
 
 function validate43(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GetFileHistory" */;
@@ -3512,8 +3541,8 @@ return errors === 0;
 }
 
 export const GetFileAtIteration = validate44;
-const schema99 = {"description":"Reads a stored version of a file.","type":"object","properties":{"type":{"type":"string","const":"file_at_iteration"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Version to read, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["type","sessionId","path","iteration"],"$id":"spec://export/GetFileAtIteration"};
-const schema102 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
+const schema100 = {"description":"Reads a stored version of a file.","type":"object","properties":{"type":{"type":"string","const":"file_at_iteration"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Version to read, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["type","sessionId","path","iteration"],"$id":"spec://export/GetFileAtIteration"};
+const schema103 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
 
 function validate44(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GetFileAtIteration" */;
@@ -3661,7 +3690,7 @@ return errors === 0;
 }
 
 export const RestoreFile = validate45;
-const schema103 = {"description":"Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails\nwith `TURN_IN_PROGRESS` while a turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.","type":"object","properties":{"type":{"type":"string","const":"restore_file"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Version to restore, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["type","sessionId","path","iteration"],"$id":"spec://export/RestoreFile"};
+const schema104 = {"description":"Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails\nwith `TURN_IN_PROGRESS` while a turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.","type":"object","properties":{"type":{"type":"string","const":"restore_file"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Version to restore, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["type","sessionId","path","iteration"],"$id":"spec://export/RestoreFile"};
 
 function validate45(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RestoreFile" */;
@@ -3809,8 +3838,8 @@ return errors === 0;
 }
 
 export const RewindSession = validate46;
-const schema107 = {"description":"Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does\nnot remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all\nevents. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no such turn.","type":"object","properties":{"type":{"type":"string","const":"rewind_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"},"confirm":{"description":"Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a\nrewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.","type":"boolean","default":false}},"required":["type","sessionId","turnId"],"$id":"spec://export/RewindSession"};
-const schema110 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema108 = {"description":"Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does\nnot remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all\nevents. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no such turn.","type":"object","properties":{"type":{"type":"string","const":"rewind_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"},"confirm":{"description":"Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a\nrewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.","type":"boolean","default":false}},"required":["type","sessionId","turnId"],"$id":"spec://export/RewindSession"};
+const schema111 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RewindSession" */;
@@ -3944,10 +3973,10 @@ return errors === 0;
 }
 
 export const ManageMembers = validate47;
-const schema111 = {"description":"Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.\nOnly an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).\nAn API key, or a member with a custom role, must have all permissions of the role that is assigned, and of the member\nwho is changed or removed.","type":"object","properties":{"type":{"type":"string","const":"manage_members"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"action":{"description":"Operation to perform. `list` changes nothing.","type":"string","enum":["list","add","set_role","remove"]},"userId":{"description":"User to add, change or remove. Required unless `action` is `list`.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role to assign. `add` and `set_role` require either `role` or `customRole`.","$ref":"spec://protocol/#/$defs/Role"},"customRole":{"description":"Custom role to assign, in place of `role`. The caller must have all of its permissions.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["type","action"],"$id":"spec://export/ManageMembers"};
-const schema113 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
-const schema114 = {"description":"Role of a member in a tenant.","type":"string","enum":["owner","admin","billing_admin","member","viewer"]};
-const schema115 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const schema112 = {"description":"Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.\nOnly an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).\nAn API key, or a member with a custom role, must have all permissions of the role that is assigned, and of the member\nwho is changed or removed.","type":"object","properties":{"type":{"type":"string","const":"manage_members"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"action":{"description":"Operation to perform. `list` changes nothing.","type":"string","enum":["list","add","set_role","remove"]},"userId":{"description":"User to add, change or remove. Required unless `action` is `list`.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role to assign. `add` and `set_role` require either `role` or `customRole`.","$ref":"spec://protocol/#/$defs/Role"},"customRole":{"description":"Custom role to assign, in place of `role`. The caller must have all of its permissions.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["type","action"],"$id":"spec://export/ManageMembers"};
+const schema114 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
+const schema115 = {"description":"Role of a member in a tenant.","type":"string","enum":["owner","admin","billing_admin","member","viewer"]};
+const schema116 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
 const pattern29 = new RegExp("^[a-z][a-z0-9_-]*$", "");
 
 function validate47(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -4015,7 +4044,7 @@ validate47.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properti
 return false;
 }
 if(!((((data2 === "list") || (data2 === "add")) || (data2 === "set_role")) || (data2 === "remove"))){
-validate47.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/enum",keyword:"enum",params:{allowedValues: schema111.properties.action.enum},message:"must be equal to one of the allowed values"}];
+validate47.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/enum",keyword:"enum",params:{allowedValues: schema112.properties.action.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -4060,7 +4089,7 @@ validate47.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://proto
 return false;
 }
 if(!(((((data4 === "owner") || (data4 === "admin")) || (data4 === "billing_admin")) || (data4 === "member")) || (data4 === "viewer"))){
-validate47.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/Role/enum",keyword:"enum",params:{allowedValues: schema114.enum},message:"must be equal to one of the allowed values"}];
+validate47.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/Role/enum",keyword:"enum",params:{allowedValues: schema115.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs11 === errors;
@@ -4119,7 +4148,7 @@ return errors === 0;
 }
 
 export const WatchSessions = validate48;
-const schema116 = {"description":"Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state\nfollows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,\nqueued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live\nchanges follow. No change is lost in between.\n\nSend the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted\nsessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,\n`session_unarchived` and `session_deleted`.","type":"object","properties":{"type":{"type":"string","const":"watch_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"recent":{"description":"Number of most recently updated sessions to report at first, in addition to those at work. Archived ones are omitted.\n`list_sessions` returns older ones.","type":"integer","minimum":0,"maximum":200,"default":50}},"required":["type"],"$id":"spec://export/WatchSessions"};
+const schema117 = {"description":"Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state\nfollows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,\nqueued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live\nchanges follow. No change is lost in between.\n\nSend the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted\nsessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,\n`session_unarchived` and `session_deleted`.","type":"object","properties":{"type":{"type":"string","const":"watch_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"recent":{"description":"Number of most recently updated sessions to report at first, in addition to those at work. Archived ones are omitted.\n`list_sessions` returns older ones.","type":"integer","minimum":0,"maximum":200,"default":50}},"required":["type"],"$id":"spec://export/WatchSessions"};
 
 function validate48(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WatchSessions" */;
@@ -4216,7 +4245,7 @@ return errors === 0;
 }
 
 export const UnwatchSessions = validate49;
-const schema118 = {"description":"Ends the subscription of `watch_sessions`. Has no effect if there is none.","type":"object","properties":{"type":{"type":"string","const":"unwatch_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"}},"required":["type"],"$id":"spec://export/UnwatchSessions"};
+const schema119 = {"description":"Ends the subscription of `watch_sessions`. Has no effect if there is none.","type":"object","properties":{"type":{"type":"string","const":"unwatch_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"}},"required":["type"],"$id":"spec://export/UnwatchSessions"};
 
 function validate49(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/UnwatchSessions" */;
@@ -4287,7 +4316,7 @@ return errors === 0;
 }
 
 export const ChangeQueuedTurn = validate50;
-const schema120 = {"description":"Changes the text of a queued turn, or moves the turn within the queue. Fails with `TURN_NOT_QUEUED` and changes nothing if the turn\nhas started in the meantime.","type":"object","properties":{"type":{"type":"string","const":"change_queued_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The queued turn.","$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"New prompt. By default the prompt stays the same. Attachments always do.","$ref":"spec://protocol/#/$defs/Prompt"},"position":{"description":"New position in the queue, starting at 1. A position beyond the end moves the turn to the end. Turns that interrupt the running one\nstay at the front. By default the position stays the same.","type":"integer","minimum":1}},"required":["type","sessionId","turnId"],"$id":"spec://export/ChangeQueuedTurn"};
+const schema121 = {"description":"Changes the text of a queued turn, or moves the turn within the queue. Fails with `TURN_NOT_QUEUED` and changes nothing if the turn\nhas started in the meantime.","type":"object","properties":{"type":{"type":"string","const":"change_queued_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The queued turn.","$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"New prompt. By default the prompt stays the same. Attachments always do.","$ref":"spec://protocol/#/$defs/Prompt"},"position":{"description":"New position in the queue, starting at 1. A position beyond the end moves the turn to the end. Turns that interrupt the running one\nstay at the front. By default the position stays the same.","type":"integer","minimum":1}},"required":["type","sessionId","turnId"],"$id":"spec://export/ChangeQueuedTurn"};
 
 function validate50(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ChangeQueuedTurn" */;
@@ -4461,7 +4490,7 @@ return errors === 0;
 }
 
 export const WithdrawTurn = validate51;
-const schema125 = {"description":"Withdraws a queued turn, and releases the credits reserved for it. The agent never receives it. Once the turns before it have ended,\n`turn_started` and `turn_stopped` with `withdrawn: true` close it in the log. Fails with `TURN_NOT_QUEUED` and changes nothing if the\nturn has started in the meantime; `stop_turn` stops it then.","type":"object","properties":{"type":{"type":"string","const":"withdraw_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The queued turn.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["type","sessionId","turnId"],"$id":"spec://export/WithdrawTurn"};
+const schema126 = {"description":"Withdraws a queued turn, and releases the credits reserved for it. The agent never receives it. Once the turns before it have ended,\n`turn_started` and `turn_stopped` with `withdrawn: true` close it in the log. Fails with `TURN_NOT_QUEUED` and changes nothing if the\nturn has started in the meantime; `stop_turn` stops it then.","type":"object","properties":{"type":{"type":"string","const":"withdraw_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The queued turn.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["type","sessionId","turnId"],"$id":"spec://export/WithdrawTurn"};
 
 function validate51(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WithdrawTurn" */;
@@ -4584,7 +4613,7 @@ return errors === 0;
 }
 
 export const SetMode = validate52;
-const schema129 = {"description":"Changes the mode of the session's agent. Starts the agent if necessary. The reply is sent once the agent has confirmed the change,\nwhich `settings.updated` reports. Fails with `INVALID_MESSAGE` if the agent does not have the mode.","type":"object","properties":{"type":{"type":"string","const":"set_mode"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"modeId":{"description":"The new mode, one of those in `settings.updated`.","type":"string","minLength":1,"maxLength":256}},"required":["type","sessionId","modeId"],"$id":"spec://export/SetMode"};
+const schema130 = {"description":"Changes the mode of the session's agent. Starts the agent if necessary. The reply is sent once the agent has confirmed the change,\nwhich `settings.updated` reports. Fails with `INVALID_MESSAGE` if the agent does not have the mode.","type":"object","properties":{"type":{"type":"string","const":"set_mode"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"modeId":{"description":"The new mode, one of those in `settings.updated`.","type":"string","minLength":1,"maxLength":256}},"required":["type","sessionId","modeId"],"$id":"spec://export/SetMode"};
 
 function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SetMode" */;
@@ -4709,7 +4738,7 @@ return errors === 0;
 }
 
 export const SetOption = validate53;
-const schema132 = {"description":"Changes an option of the session's agent. Otherwise like `set_mode`. Fails with `INVALID_MESSAGE` if the agent does not have the\noption, or if the value is not valid for it.","type":"object","properties":{"type":{"type":"string","const":"set_option"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"optionId":{"description":"The option, one of those in `settings.updated`.","type":"string","minLength":1,"maxLength":256},"value":{"description":"The new value: one of the option's `choices`, or true or false.","anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}},"required":["type","sessionId","optionId","value"],"$id":"spec://export/SetOption"};
+const schema133 = {"description":"Changes an option of the session's agent. Otherwise like `set_mode`. Fails with `INVALID_MESSAGE` if the agent does not have the\noption, or if the value is not valid for it.","type":"object","properties":{"type":{"type":"string","const":"set_option"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"optionId":{"description":"The option, one of those in `settings.updated`.","type":"string","minLength":1,"maxLength":256},"value":{"description":"The new value: one of the option's `choices`, or true or false.","anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}},"required":["type","sessionId","optionId","value"],"$id":"spec://export/SetOption"};
 
 function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SetOption" */;
@@ -4912,11 +4941,11 @@ return errors === 0;
 }
 
 export const JoinRoom = validate54;
-const schema136 = {"description":"Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client\nsubscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.\n\nFails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with\n`JOIN_DENIED` for the inbox of another member.","type":"object","properties":{"type":{"type":"string","const":"join_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"afterSeq":{"description":"Sequence number of the last event that the client has received. Without it, only new events follow.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"Epoch of the log that `afterSeq` refers to.","$ref":"spec://protocol/#/$defs/Epoch"},"events":{"description":"Names of the events to receive; the room's `defaultSubscriptions` by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId"],"$id":"spec://export/JoinRoom"};
-const schema138 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]*|inbox:.+)$"};
+const schema137 = {"description":"Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client\nsubscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.\n\nFails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with\n`JOIN_DENIED` for the inbox of another member.","type":"object","properties":{"type":{"type":"string","const":"join_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"afterSeq":{"description":"Sequence number of the last event that the client has received. Without it, only new events follow.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"Epoch of the log that `afterSeq` refers to.","$ref":"spec://protocol/#/$defs/Epoch"},"events":{"description":"Names of the events to receive; the room's `defaultSubscriptions` by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId"],"$id":"spec://export/JoinRoom"};
+const schema139 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]*|inbox:.+)$"};
 const pattern36 = new RegExp("^([a-z0-9._-]*|inbox:.+)$", "");
-const schema141 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema142 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const schema142 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema143 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
 const pattern37 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
 
 function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -5145,7 +5174,7 @@ return errors === 0;
 }
 
 export const LeaveRoom = validate57;
-const schema143 = {"description":"Leaves a room. Has no effect if the connection has not joined it.","type":"object","properties":{"type":{"type":"string","const":"leave_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"}},"required":["type","roomId"],"$id":"spec://export/LeaveRoom"};
+const schema144 = {"description":"Leaves a room. Has no effect if the connection has not joined it.","type":"object","properties":{"type":{"type":"string","const":"leave_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"}},"required":["type","roomId"],"$id":"spec://export/LeaveRoom"};
 
 function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/LeaveRoom" */;
@@ -5251,7 +5280,7 @@ return errors === 0;
 }
 
 export const SubscribeRoom = validate58;
-const schema146 = {"description":"Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room.","type":"object","properties":{"type":{"type":"string","const":"subscribe_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"events":{"description":"Names of the events to receive from now on.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId","events"],"$id":"spec://export/SubscribeRoom"};
+const schema147 = {"description":"Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room.","type":"object","properties":{"type":{"type":"string","const":"subscribe_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"events":{"description":"Names of the events to receive from now on.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId","events"],"$id":"spec://export/SubscribeRoom"};
 
 function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -5427,9 +5456,9 @@ return errors === 0;
 }
 
 export const TriggerEvent = validate61;
-const schema151 = {"description":"Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender\nreceives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.\n\nThese messages count towards `triggersPerWindow` instead of `messagesPerWindow`.","type":"object","properties":{"type":{"type":"string","const":"trigger"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"event":{"description":"Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"data":{"description":"Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.","x-max-json-bytes":65536},"meta":{"description":"Additional data, which no schema checks.","type":"object","additionalProperties":true,"x-max-json-bytes":4096},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["type","roomId","event"],"$id":"spec://export/TriggerEvent"};
-const schema154 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
-const schema155 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
+const schema152 = {"description":"Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender\nreceives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.\n\nThese messages count towards `triggersPerWindow` instead of `messagesPerWindow`.","type":"object","properties":{"type":{"type":"string","const":"trigger"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"event":{"description":"Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"data":{"description":"Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.","x-max-json-bytes":65536},"meta":{"description":"Additional data, which no schema checks.","type":"object","additionalProperties":true,"x-max-json-bytes":4096},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["type","roomId","event"],"$id":"spec://export/TriggerEvent"};
+const schema155 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const schema156 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
 const pattern42 = new RegExp("^[A-Za-z0-9._:/-]*$", "");
 const pattern43 = new RegExp("^[ -~]*$", "");
 
@@ -5560,7 +5589,7 @@ var valid0 = true;
 if(valid0){
 if(data.data !== undefined){
 const _errs12 = errors;
-if(func20(data.data) > 65536){
+if(func21(data.data) > 65536){
 validate61.errors = [{instancePath:instancePath+"/data",schemaPath:"#/properties/data/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 65536 bytes as JSON"}];
 return false;
 }
@@ -5573,7 +5602,7 @@ if(valid0){
 if(data.meta !== undefined){
 let data5 = data.meta;
 const _errs13 = errors;
-if(func20(data5) > 4096){
+if(func21(data5) > 4096){
 validate61.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 4096 bytes as JSON"}];
 return false;
 }

@@ -105,7 +105,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
    * @param also returns further statements of the same transaction
    */
   async createSession(
-    { name, projectId, metadata, settings, ...given }: CreateSessionReceived,
+    { name, branchHint, projectId, metadata, settings, ...given }: CreateSessionReceived,
     call: SessionCall,
     editor?: Pick<SessionRecord, "cwd" | "inPlaceFolder">,
     also: AlsoStore = () => [],
@@ -120,7 +120,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const id = randomUUID();
     const wanted = chosenRepository(given, defaults);
     const repository = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);
-    const branch = sessionBranch(name === DEFAULT_NAME ? "" : name, id);
+    const branch = sessionBranch(branchHint ?? (name === DEFAULT_NAME ? "" : name), id);
     const source = wanted.source == null ? null : await repositories.findSource(tenantId, wanted.source, branch);
     const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given.mcpServers);
     const about = { id, source, name, projectId: projectId ?? null, metadata: metadata ?? {}, cwd: null, ...editor };

@@ -98,6 +98,12 @@ model CreateSession {
   source?: SourceReference;
 
   /**
+   * Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
+   * repository has its own branch.
+   */
+  branchHint?: SessionName;
+
+  /**
    * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
    * agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
    */

@@ -47,6 +47,8 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   await expectNoOverflow(page);
   await page.setViewportSize(DESK);
   await button("Commit").click();
+  // The name of the session is a prompt that was cut.
+  expect(await dialog.getByLabel("Message").inputValue()).toBe("");
   await dialog.getByLabel("Message").fill("Count quantities");
   await dialog.getByLabel(".husky/pre-push").uncheck();
   await dialog.getByRole("button", { name: "Commit" }).click();
@@ -57,6 +59,7 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   await dialog.getByText("Uncommitted changes are left out.").waitFor();
   await dialog.getByRole("button", { name: "Bring branch to my folder" }).click();
   const branch = (await dialog.getByText(/^git switch /).innerText()).replace("git switch ", "");
+  expect(branch).toMatch(/^diminuendo\/sed-i-s-price-price-[0-9a-f]{8}$/);
   expect(await git(folder, "log", "--format=%s", branch)).toBe("Count quantities\nFirst commit");
   expect(await git(folder, "ls-tree", "--name-only", branch)).toBe("cart.js\ndeploy.sh\nnew.md\nnotes.md");
   expect(await git(folder, "status", "--short", "--branch")).toBe("## main\n?? notes.md");

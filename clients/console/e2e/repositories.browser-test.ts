@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { GitServer } from "../../../server/test/fixtures/git-repository.ts";
 import { GITHUB_TOKEN, MockGithub } from "../../../server/test/fixtures/mock-github.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
@@ -65,4 +66,24 @@ test("a project names the agent and the repository of its new tasks", async () =
   };
   expect(items).toMatchObject([{ agentType: "echo", projectId: expect.any(String) }]);
   expect(complaints).toEqual([]);
+});
+
+test("a wrong URL is explained in the terms of the form, and a failed clone is reported once", async () => {
+  const server = await GitServer.start();
+  const gateway = await startTestGateway({ config: { integrationNetworks: ["127.0.0.1"] } });
+  const { page } = await openConsole(await useBrowser(), gateway.url);
+  const dialog = page.getByRole("dialog");
+  await page.getByRole("button", { name: "Add a repository" }).click();
+  await dialog.getByLabel("Location").selectOption("git");
+  await dialog.getByLabel("URL").fill("git@127.0.0.1:acme/missing.git");
+  await page.keyboard.press("Enter");
+  expect(await dialog.getByRole("alert").innerText()).toMatch(/^The URL must /);
+  await dialog.getByLabel("URL").fill(`${server.url}/acme/missing.git`);
+  await page.keyboard.press("Enter");
+  await dialog.waitFor({ state: "detached" });
+  await page.getByRole("textbox").fill("Hello");
+  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: "Run it again" }).waitFor();
+  await page.getByText("missing could not be cloned.").waitFor();
+  expect(await page.locator(".scroller").getByText("The repository cannot be").count()).toBe(1);
 });

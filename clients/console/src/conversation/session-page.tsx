@@ -179,7 +179,7 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
         />,
       ])}
       {linesBefore(turns.length)}
-      {session !== undefined && hasRepository(session) && <RepositoryNotes session={session} />}
+      {session !== undefined && hasRepository(session) && <RepositoryNotes session={session} last={last} />}
     </Scroller>
   );
 }

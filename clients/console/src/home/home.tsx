@@ -80,14 +80,14 @@ function NewTask(): JSX.Element {
     const repository = chosenRepository.value;
     const project = chosenProject.value;
     if (agents.value === null) await connected().then(loadAgents);
-    const source = await (await loadSources()).sourceOfTask();
+    const source = await (await loadSources()).sourceOfTask(prompt);
     const agent = chosenAgent();
     const settings = agent && taskSettings.value.get(agent.agentType)?.values;
     const taskOptions = {
       ...(agent === undefined ? {} : { agentType: agent.agentType }),
       ...(settings === undefined ? {} : { settings }),
       // A person who has removed the repository of the project wants none.
-      ...(source !== undefined ? { source } : repository === null && project === null ? {} : { repository }),
+      ...(source ?? (repository === null && project === null ? {} : { repository })),
       ...(project === null ? {} : { projectId: project.id }),
       ...(Object.keys(chosenMcpServers.value).length === 0 ? {} : { mcpServers: chosenMcpServers.value }),
     };
@@ -108,7 +108,7 @@ function NewTask(): JSX.Element {
   return (
     <>
       <div class="source-bar">
-        <SourceBar onIssue={fill} />
+        <SourceBar draft={DRAFT} onIssue={fill} />
       </div>
       <Composer draft={DRAFT} placeholder={text.describeTask} onSend={start} autoFocus>
         {known.length > 0 && (

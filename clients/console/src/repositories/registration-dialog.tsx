@@ -29,25 +29,35 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
   const submit = async ({ name = "", location = "", setup = "", patterns = "" }: Readonly<Record<string, string>>) => {
     const setupCommand = setup.trim();
     const copyFiles = patterns.split(/\r?\n/).filter((line) => line.trim() !== "");
-    const { body } = await requested(() => {
-      if (repository === undefined) {
-        const about = { ...(name === "" ? {} : { name }), ...(isFolder || credential === "" ? {} : { credential }) };
-        const provisions = { ...(setupCommand === "" ? {} : { setupCommand }), ...(copyFiles.length === 0 ? {} : { copyFiles }) };
-        return rest.repositories.create({
-          body: { kind: kind as NewRepository["kind"], location: location.trim(), ...about, ...provisions },
-        });
-      }
-      // Naming a credential takes a further permission, even if it is the same one.
-      const access = credential === (repository.credential ?? "") ? {} : { credential: credential || null };
-      const provisions = { setupCommand: setupCommand || null, copyFiles };
-      return rest.repositories.update({ repositoryId: repository.id, body: { name, ...access, ...provisions } });
-    });
+    const { body } = await requested(
+      () => {
+        if (repository === undefined) {
+          const about = { ...(name === "" ? {} : { name }), ...(isFolder || credential === "" ? {} : { credential }) };
+          const provisions = { ...(setupCommand === "" ? {} : { setupCommand }), ...(copyFiles.length === 0 ? {} : { copyFiles }) };
+          return rest.repositories.create({
+            body: { kind: kind as NewRepository["kind"], location: location.trim(), ...about, ...provisions },
+          });
+        }
+        // Naming a credential takes a further permission, even if it is the same one.
+        const access = credential === (repository.credential ?? "") ? {} : { credential: credential || null };
+        const provisions = { setupCommand: setupCommand || null, copyFiles };
+        return rest.repositories.update({ repositoryId: repository.id, body: { name, ...access, ...provisions } });
+      },
+      { ...text.fields, location: isFolder ? text.fields.folder : text.fields.url },
+    );
     onDone(body);
   };
   return (
-    <Dialog title={repository?.name ?? text.addRepository} class="large" isForm onClose={onClose}>
+    <Dialog
+      title={repository === undefined ? text.addRepository : text.editRepository(repository.name)}
+      class="large"
+      isForm
+      onClose={onClose}
+    >
       <Form action={repository === undefined ? text.add : text.save} onSubmit={submit}>
-        {repository === undefined && (
+        {repository !== undefined ? (
+          <Field label={isFolder ? text.folder : text.url} hint={text.locationIsFixed} value={repository.location} readOnly />
+        ) : (
           <>
             <Choice label={text.kind} value={kind} choices={Object.entries(text.kinds)} onChange={setKind} />
             {isFolder ? <FolderField name="location" /> : <Field label={text.url} hint={text.urlHint} name="location" {...VERBATIM} />}
@@ -56,7 +66,7 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
         {!isFolder && may("credential:manage") && <CredentialField value={credential} onChange={setCredential} />}
         <label class="field">
           {text.setupCommand}
-          <textarea class="input mono" name="setup" rows={1} defaultValue={repository?.setupCommand} {...VERBATIM} />
+          <textarea class="input mono" name="setup" rows={2} defaultValue={repository?.setupCommand} {...VERBATIM} />
           <span class="soft">{text.setupHint}</span>
         </label>
         <details class="more-options" open={repository !== undefined}>

@@ -4,6 +4,7 @@ import type { Repository } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { chosenRepository, hasGithub, repositoryName } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
+import { messageOf } from "../page/drafts.ts";
 import { repositoriesText as text } from "../texts/repositories.ts";
 import { later } from "../ui/later.tsx";
 import { all, PAGE } from "../ui/use-lists.ts";
@@ -17,8 +18,15 @@ export { sourceOfTask } from "./source-choice.ts";
 const GithubDialog = later(async () => (await import("./github-dialog.tsx")).GithubDialog, true);
 const RegistrationDialog = later(async () => (await import("./registration-dialog.tsx")).RegistrationDialog, true);
 
-/** The repository and the branch that a new task begins with. @param onIssue called with the text of a chosen issue at GitHub */
-export function SourceBar({ onIssue }: { onIssue: (prompt: string) => void }): JSX.Element {
+interface SourceBarProps {
+  /** Name of the draft of the task. */
+  readonly draft: string;
+  /** Called with the text of a chosen issue at GitHub. */
+  readonly onIssue: (prompt: string) => void;
+}
+
+/** The repository and the branch that a new task begins with. */
+export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
   const [dialog, setDialog] = useState<"github" | "registration" | null>(null);
   useEffect(() => {
     const reload = () => void reloadOffered();
@@ -31,6 +39,8 @@ export function SourceBar({ onIssue }: { onIssue: (prompt: string) => void }): J
   useMirroring(repository?.state === "mirroring" ? offered.value : null, reloadOffered);
   const repositories = offered.value ?? [];
   const atGithub = chosenRepository.value;
+  // Without a mirror, creating the session waits for the repository's server.
+  const isWaiting = repository !== undefined && repository.state !== "ready" && messageOf(draft).sending.value !== null;
   const close = () => setDialog(null);
   const added = ({ id }: Repository) => {
     chooseRepository(id);
@@ -64,6 +74,11 @@ export function SourceBar({ onIssue }: { onIssue: (prompt: string) => void }): J
         <button type="button" class="quiet" onClick={() => setDialog("registration")}>
           {text.addRepository}
         </button>
+      )}
+      {isWaiting && (
+        <p class="soft" role="status">
+          {text.startingTask}
+        </p>
       )}
       {sourceProblem.value !== null && choice.value.repositoryId !== null && (
         <p class="bad" role="alert">

@@ -1,5 +1,5 @@
 import { computed, signal } from "@preact/signals";
-import type { Repository, SourceReference } from "#sdk";
+import type { NewSession, Repository } from "#sdk";
 import { connected } from "../gateway/patience.ts";
 import { chosenRepository } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
@@ -9,6 +9,8 @@ import { all, PAGE } from "../ui/use-lists.ts";
 const KEY = "console.source";
 /** Parameter of the start page that names a repository. The command `diminuendo` opens such an address. */
 const PARAMETER = "repository";
+/** Number of words of a task that name its branch. */
+const BRANCH_WORDS = 5;
 
 interface Choice {
   /** Null for a task without a registered repository. */
@@ -64,8 +66,12 @@ export function reloadOffered(): Promise<void> {
   return loading;
 }
 
-/** Returns the source of a new task; undefined if it has none. @throws Error rather than start without the chosen repository */
-export async function sourceOfTask(): Promise<SourceReference | undefined> {
+/**
+ * Returns the source of a new task, and the words for its branch; undefined if it has no source.
+ *
+ * @throws Error rather than start without the chosen repository
+ */
+export async function sourceOfTask(prompt: string): Promise<Pick<NewSession, "source" | "branchHint"> | undefined> {
   takeFromAddress();
   if (choice.value.repositoryId === null || chosenRepository.value !== null) return undefined;
   await (offered.value === null ? reloadOffered() : loading);
@@ -75,7 +81,10 @@ export async function sourceOfTask(): Promise<SourceReference | undefined> {
   }
   const { ref, includeUncommitted } = choice.value;
   const start = ref === undefined ? {} : { ref };
-  return { repositoryId: chosen.value.id, ...start, includeUncommitted: includeUncommitted && uncommittedFiles.value > 0 };
+  const source = { repositoryId: chosen.value.id, ...start, includeUncommitted: includeUncommitted && uncommittedFiles.value > 0 };
+  // A name in place of the hint would keep the agent from giving the session a title.
+  const words = prompt.match(/[\p{L}\p{M}\p{N}]{1,30}/gu)?.slice(0, BRANCH_WORDS);
+  return words === undefined ? { source } : { source, branchHint: words.join(" ") };
 }
 
 async function load(): Promise<void> {

@@ -11,6 +11,7 @@ import { Form, Problem } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { remarksOn } from "./changed-file.tsx";
+import { suggestedTitle } from "./session-origin.ts";
 import { readChanges } from "./use-changes.ts";
 import { withDetails } from "./with-details.ts";
 
@@ -28,7 +29,8 @@ interface CommitDialogProps {
 }
 
 /** Commits the uncommitted files of a session, or some of them. */
-export function CommitDialog({ session: { id: sessionId, name }, tree, onDone, onOutdated, onClose }: CommitDialogProps): JSX.Element {
+export function CommitDialog({ session, tree, onDone, onOutdated, onClose }: CommitDialogProps): JSX.Element {
+  const { id: sessionId } = session;
   const draft = draftOf(`commit ${sessionId}`);
   const { value: changes, problem } = useLoaded(() => readChanges(sessionId, "uncommitted", MAX_LISTED), []);
   const [excluded, setExcluded] = useState<ReadonlySet<string>>(new Set());
@@ -57,6 +59,9 @@ export function CommitDialog({ session: { id: sessionId, name }, tree, onDone, o
   };
   return (
     <Dialog title={text.ways.commit} class="large review-dialog" isForm onClose={onClose}>
+      {session.inPlace && changes !== null && (
+        <p class="warning">{visibleText(text.commitInPlace(session.cwd, changes.branch ?? undefined))}</p>
+      )}
       <Form action={text.ways.commit} onSubmit={commit}>
         <label class="field">
           {text.commitMessage}
@@ -65,7 +70,7 @@ export function CommitDialog({ session: { id: sessionId, name }, tree, onDone, o
             name="message"
             rows={3}
             required
-            defaultValue={draft.peek() || name}
+            defaultValue={draft.peek() || suggestedTitle(session)}
             onKeyDown={submitByKey}
             onInput={({ currentTarget }) => {
               draft.value = currentTarget.value;

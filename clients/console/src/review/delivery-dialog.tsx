@@ -53,6 +53,7 @@ export function DeliveryDialog({ session, how, reviewed, onCommit, onClose }: De
       throw withDetails(error);
     }
   };
+  const needsMerge = hasConflicts && how === "merge";
   const askToMerge = async () => {
     // The folder may have another branch checked out than when the session began.
     const { body } = await rest.repositories.read({ repositoryId: session.source?.repositoryId ?? "" });
@@ -75,12 +76,12 @@ export function DeliveryDialog({ session, how, reviewed, onCommit, onClose }: De
         <button type="button" class="button" onClick={onClose}>
           {outcome === null ? text.cancel : text.done}
         </button>
-        {hasConflicts && how === "merge" && (
-          <button type="button" class="button" onClick={() => run(askToMerge)}>
+        {needsMerge && (
+          <button type="button" class="button primary" onClick={() => run(askToMerge)}>
             {text.askToMerge}
           </button>
         )}
-        {outcome === null && (
+        {outcome === null && !needsMerge && (
           <button
             type="button"
             class={`button ${replacement.isNeeded ? "danger" : "primary"}`}

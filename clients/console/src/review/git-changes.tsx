@@ -93,6 +93,7 @@ export function GitChanges({ session, view, withoutGit }: GitChangesProps): JSX.
       {problem !== null && <Failure message={problem.message} onRetry={reload} />}
       {shown === null && problem === null && <Skeleton lines={6} />}
       {turn === undefined && session.pullRequest !== undefined && <PullRequestCard session={session} pullRequest={session.pullRequest} />}
+      {session.inPlace && shown !== null && shown.totals.files > 0 && <p class="soft">{text.inPlaceChanges}</p>}
       {shown !== null && <Remarks changes={shown} />}
       {shown?.totals.files === 0 && <p class="empty">{scope === "uncommitted" ? text.nothingUncommitted : text.noChanges}</p>}
       {shown?.items.map((file) => (

@@ -9,7 +9,7 @@ import { Field, Form } from "../ui/form.tsx";
 import { LeftOut, ReplaceWarning } from "./delivery-dialog.tsx";
 import { HostLink } from "./pull-request.tsx";
 import { useReplacement } from "./replacement.ts";
-import { originOf } from "./session-origin.ts";
+import { originOf, suggestedTitle } from "./session-origin.ts";
 import { withDetails } from "./with-details.ts";
 
 interface PullRequestDialogProps {
@@ -22,7 +22,7 @@ interface PullRequestDialogProps {
 
 /** Pushes the reviewed commit of a session, and creates or updates its pull request. */
 export function PullRequestDialog({ session, reviewed, onCommit, onClose }: PullRequestDialogProps): JSX.Element {
-  const { id: sessionId, name, pullRequest } = session;
+  const { id: sessionId, pullRequest } = session;
   const [existing] = useState(pullRequest?.state === "open" ? pullRequest : undefined);
   const [result, setResult] = useState<SessionPullRequest | null>(null);
   const replacement = useReplacement();
@@ -57,7 +57,13 @@ export function PullRequestDialog({ session, reviewed, onCommit, onClose }: Pull
     <Dialog title={action} class="large review-dialog" isForm onClose={onClose}>
       {reviewed.hasUncommitted && <LeftOut onCommit={onCommit} />}
       <Form action={replacement.isNeeded ? text.replace : action} onSubmit={propose}>
-        <Field label={text.title} name="title" maxLength={256} defaultValue={existing?.title ?? name} autoComplete="off" />
+        <Field
+          label={text.title}
+          name="title"
+          maxLength={256}
+          defaultValue={existing?.title ?? suggestedTitle(session)}
+          autoComplete="off"
+        />
         <label class="field">
           {existing === undefined ? text.description : text.newDescription}
           <textarea

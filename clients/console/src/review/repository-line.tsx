@@ -8,7 +8,12 @@ import { originOf, shortHash } from "./session-origin.ts";
 /** The repository of a session with its branch and its pull request, or the progress of cloning it. */
 export function RepositoryLine({ session, view }: { session: Session; view: SessionView | null }): JSX.Element | null {
   const origin = originOf(session);
-  if (origin === undefined) return session.inPlace ? <span class="soft cut">{text.inPlace(session.cwd)}</span> : null;
+  if (origin === undefined)
+    return session.inPlace ? (
+      <span class="soft cut place" title={session.cwd}>
+        {text.inPlace(session.cwd)}
+      </span>
+    ) : null;
   const { name, state, progress = 0 } = origin;
   if (state === "cloning") return <span class="soft cut">{text.cloning(name, progress)}</span>;
   if (state === "failed") return <span class="bad cut">{text.cloneFailed(name)}</span>;
@@ -16,7 +21,7 @@ export function RepositoryLine({ session, view }: { session: Session; view: Sess
   const branch = checkpoint === undefined ? (origin.branch ?? origin.ref) : (checkpoint.branch ?? shortHash(checkpoint.head ?? ""));
   return (
     <>
-      <span class="soft cut" title={branch}>
+      <span class="soft cut place" title={branch}>
         {name} · {branch}
       </span>
       {session.pullRequest !== undefined && <PullRequestLink pullRequest={session.pullRequest} />}

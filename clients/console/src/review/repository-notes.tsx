@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import type { Session } from "#sdk";
+import type { TurnView } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
 import { reviewText as text } from "../texts/review.ts";
 import { Icon } from "../ui/icon.tsx";
@@ -24,18 +25,27 @@ export function CloneNote({ session }: { session: Session }): JSX.Element | null
   return (
     <p class={state === "failed" ? "note bad" : "note"}>
       <Icon name="alert" />
-      <span>{visibleText(state === "failed" ? `${text.cloneFailed(name)} ${message ?? ""} ${text.nextTurnClones}` : (message ?? ""))}</span>
+      <span>
+        {visibleText(message ?? text.cloneFailed(name))}
+        {state === "failed" && (
+          <>
+            <br />
+            {text.nextTurnClones}
+          </>
+        )}
+      </span>
     </p>
   );
 }
 
-/** The notes at the end of a conversation: the state of the clone, and a pull request whose checks have failed. */
-export function RepositoryNotes({ session }: { session: Session }): JSX.Element {
+/** The notes after the last turn: the state of the clone, unless that turn reports it, and a pull request whose checks have failed. */
+export function RepositoryNotes({ session, last }: { session: Session; last: TurnView | undefined }): JSX.Element {
+  const isReported = last?.end?.type === "turn_error" && last.end.message === originOf(session)?.message;
   const { pullRequest } = session;
   const hasFailed = pullRequest?.state === "open" && checksIn(pullRequest, "failed").length > 0;
   return (
     <div class="workspace-lines">
-      <CloneNote session={session} />
+      {!isReported && <CloneNote session={session} />}
       {hasFailed && <PullRequestCard session={session} pullRequest={pullRequest} />}
     </div>
   );

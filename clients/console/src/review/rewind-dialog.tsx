@@ -34,7 +34,7 @@ export function RewindDialog({ session, view, turn, onClose }: RewindDialogProps
       <p>{text.rewindEffect}</p>
       {preview === null && unknown === null && <Skeleton lines={2} />}
       {session.inPlace && changesFiles && <p class="warning">{text.rewindInPlace(session.cwd)}</p>}
-      {preview !== null && <Effects preview={preview} />}
+      {preview !== null && <Effects preview={preview} isInPlace={session.inPlace === true} />}
       <Problem message={problem ?? unknown?.message ?? null} />
       <div class="dialog-actions">
         <button type="button" class="button" onClick={onClose}>
@@ -53,7 +53,9 @@ export function RewindDialog({ session, view, turn, onClose }: RewindDialogProps
   );
 }
 
-function Effects({ preview: { deleted, restored, left, commits, deliveredCommits, branch } }: { preview: RewindPreview }): JSX.Element {
+/** @param isInPlace whether the restored files may have edits of the person, who then has to see them */
+function Effects({ preview, isInPlace }: { preview: RewindPreview; isInPlace: boolean }): JSX.Element {
+  const { deleted, restored, left, commits, deliveredCommits, branch } = preview;
   return (
     <>
       <Files title={text.willDelete(deleted.count)} files={deleted} isOpen />
@@ -70,8 +72,8 @@ function Effects({ preview: { deleted, restored, left, commits, deliveredCommits
           </ul>
         </details>
       )}
-      <Files title={text.willRestore(restored.count)} files={restored} isOpen={false} />
-      <Files title={text.willLeave(left.count)} files={left} isOpen={false} />
+      <Files title={text.willRestore(restored.count)} files={restored} isOpen={isInPlace} />
+      <Files title={text.willLeave(left.count)} files={left} isOpen />
       {branch !== undefined && <p>{visibleText(text.willSwitch(branch))}</p>}
       {deliveredCommits.length > 0 && <p class="warning">{text.deliveredStay}</p>}
     </>

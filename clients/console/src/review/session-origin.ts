@@ -12,3 +12,8 @@ export function originOf({ source, repository }: Pick<Session, "source" | "repos
 export function shortHash(commit: string): string {
   return commit.slice(0, 7);
 }
+
+/** Returns the name of a session as the title of a commit or pull request; empty if it is a prompt that was cut. Pure. */
+export function suggestedTitle({ name }: Pick<Session, "name">): string {
+  return name.endsWith("…") ? "" : name;
+}

@@ -91,6 +91,7 @@ function Process({ start, events }: { start: ProcessStarted; events: readonly Wo
       </summary>
       <Terminal terminal={terminal} start={undefined} />
       {terminal.text === "" && !hasFailed && <p class="soft padded">{text.noOutput}</p>}
+      {start.purpose === "setup" && hasFailed && end.exitCode !== null && <p class="soft padded">{text.setupFailed}</p>}
       {end?.message !== undefined && <p class="bad padded">{visibleText(end.message)}</p>}
     </details>
   );

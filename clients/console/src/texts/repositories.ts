@@ -26,11 +26,20 @@ export const repositoriesText = {
   removeTitle: (name: string) => `Remove ${name}?`,
   removeEffects: "Its folder or server is not changed. Its sessions keep their files, but can no longer fetch, push or deliver.",
   mirroring: (percent: number) => `Reading its history: ${percent} %`,
-  mirrorFailed: (reason = "") => `It could not be read. ${reason}`,
+  mirrorFailed: "The repository cannot be read.",
+  mirrorRetry: "A new task tries again.",
   setup: "Set-up",
 
   // Dialog
   kind: "Location",
+  locationIsFixed: "To use another location, add it as a new repository.",
+  fields: {
+    folder: "The folder",
+    url: "The URL",
+    name: "The name",
+    setupCommand: "The set-up command",
+    copyFiles: "The list of ignored files",
+  },
   kinds: KINDS,
   folder: "Folder",
   folderHint: "The absolute path of a git repository.",
@@ -59,5 +68,6 @@ export const repositoriesText = {
   branch: "Branch",
   defaultBranch: "Default branch",
   includeUncommitted: (files: number) => `Include my ${count(files, "uncommitted file", "uncommitted files")}`,
+  startingTask: "Starting the task…",
   notRegistered: "This repository is not registered. Choose another one.",
 } as const;

@@ -14,11 +14,13 @@ export const reviewText = {
   done: "Done",
 
   // Session
-  cloning: (place: string, percent: number) => `Cloning ${place} ${percent} %`,
+  cloning: (place: string, percent: number) => `Cloning ${place}: ${percent} %`,
   cloneFailed: (place: string) => `${place} could not be cloned.`,
   nextTurnClones: "The next turn tries again.",
   inPlace: (folder = "") => `Works directly in ${folder}`,
+  inPlaceChanges: "These are the files in your own folder, so your edits are among the changes.",
   setup: "Set-up",
+  setupFailed: "The turn started anyway, and the agent received the end of this output.",
   noOutput: "No output.",
   checkpointFailed: (reason: string) => `No checkpoint was stored, so a rewind to here does not restore commits. ${reason}`,
   committed: (name: string) => sentence(`${name} committed`),
@@ -59,7 +61,7 @@ export const reviewText = {
   isTooLarge: "This file is too large to be shown.",
   sameContent: "Its content is unchanged.",
   skipped: "These paths are not part of the changes:",
-  skipReasons: { size: "too large", repository: "a repository of its own" },
+  skipReasons: { size: "too large", repository: "nested repository", submodule: "uncommitted changes in a submodule" },
 
   // The way back
   ways: {
@@ -75,6 +77,7 @@ export const reviewText = {
   otherWays: "More actions for these changes",
   commitMessage: "Message",
   filesToCommit: (chosen: number, all: number) => `${chosen} of ${files(all)}`,
+  commitInPlace: (folder = "", branch = "HEAD") => `This commits to ${branch} in your own folder ${folder}.`,
   chooseFiles: "Choose at least one file.",
   changedSinceReview: "Nothing was committed, because the files have changed since your review. These are the current changes.",
   commitAfterTurn: "You can commit when the turn has ended.",
@@ -82,11 +85,12 @@ export const reviewText = {
   hookChangedWhy: "The commit was created, but differs from what you reviewed:",
   effects: {
     branch: (branch: string) =>
-      `Your folder gets the branch ${branch}. Your files and the branch that you have checked out stay as they are.`,
-    merge: () => "The commits are merged into the branch that is checked out in your folder. If work there would be lost, nothing changes.",
+      `Your folder will get the branch ${branch}. Your files and the branch that you have checked out stay as they are.`,
+    merge: () =>
+      "The commits will be merged into the branch that is checked out in your folder. If work there would be lost, nothing changes.",
     apply: () =>
-      "Everything that changed since the session began is written to the files in your folder, without a commit. If work there would be lost, nothing changes.",
-    push: (branch: string) => `The commits are pushed to the branch ${branch}.`,
+      "Everything that changed since the session began will be written to the files in your folder, without a commit. If work there would be lost, nothing changes.",
+    push: (branch: string) => `The commits will be pushed to the branch ${branch}.`,
   },
   leftOut: "Uncommitted changes are left out.",
   commitFirst: "Commit them first",
@@ -96,9 +100,9 @@ export const reviewText = {
   mergePrompt: (base: string) => `Fetch origin, merge origin/${base} into this branch, resolve the conflicts, and commit the result.`,
   outcomes: {
     branch: (branch = "") => `Your folder has the branch ${branch}. To work on it there:`,
-    merge: (branch = "") => `The commits are merged into ${branch} in your folder.`,
+    merge: (branch = "") => `The commits were merged into ${branch} in your folder.`,
     apply: () => "The changes were applied to the files in your folder.",
-    push: (branch = "") => `The commits are pushed to ${branch}.`,
+    push: (branch = "") => `The commits were pushed to ${branch}.`,
   },
   title: "Title",
   description: "Description",

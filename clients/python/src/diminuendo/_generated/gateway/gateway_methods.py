@@ -144,6 +144,7 @@ class GatewayMethods(ABC):
         project_id: Optional[ProjectId] = None,
         repository: Union[Optional[RepositoryReference], Unset] = UNSET,
         source: Optional[SourceReference] = None,
+        branch_hint: Optional[SessionName] = None,
         settings: Optional[SettingValues] = None,
         metadata: Optional[Mapping[str, Any]] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
@@ -161,6 +162,8 @@ class GatewayMethods(ABC):
         - repository: Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is
           not connected, and with `NOT_FOUND` if the repository does not exist.
         - source: Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.
+        - branch_hint: Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
+          repository has its own branch.
         - settings: Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
           agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
         - metadata: Custom data of the client. The gateway only stores it.
@@ -176,6 +179,7 @@ class GatewayMethods(ABC):
                     "name": name,
                     "projectId": project_id,
                     "source": source,
+                    "branchHint": branch_hint,
                     "settings": settings,
                     "metadata": metadata,
                     "mcpServers": mcp_servers,
