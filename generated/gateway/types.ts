@@ -1766,6 +1766,11 @@ export interface CreateSession {
   /** Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project. */
   source?: SourceReference;
   /**
+   * Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
+   * repository has its own branch.
+   */
+  branchHint?: SessionName;
+  /**
    * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
    * agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
    */
@@ -4570,6 +4575,11 @@ export interface NewSession {
   repository?: RepositoryReference | null;
   /** Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project. */
   source?: SourceReference;
+  /**
+   * Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
+   * repository has its own branch.
+   */
+  branchHint?: SessionName;
   /**
    * Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
    * agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.

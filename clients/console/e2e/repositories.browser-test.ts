@@ -71,19 +71,20 @@ test("a project names the agent and the repository of its new tasks", async () =
 test("a wrong URL is explained in the terms of the form, and a failed clone is reported once", async () => {
   const server = await GitServer.start();
   const gateway = await startTestGateway({ config: { integrationNetworks: ["127.0.0.1"] } });
-  const { page } = await openConsole(await useBrowser(), gateway.url);
+  const { page } = await openConsole(await useBrowser(), gateway.url, { viewport: { ...PHONE, height: 500 } });
   const dialog = page.getByRole("dialog");
   await page.getByRole("button", { name: "Add a repository" }).click();
   await dialog.getByLabel("Location").selectOption("git");
   await dialog.getByLabel("URL").fill("git@127.0.0.1:acme/missing.git");
   await page.keyboard.press("Enter");
   expect(await dialog.getByRole("alert").innerText()).toMatch(/^The URL must /);
+  expect((await dialog.getByRole("alert").boundingBox())?.y).toBeLessThan(480);
   await dialog.getByLabel("URL").fill(`${server.url}/acme/missing.git`);
   await page.keyboard.press("Enter");
   await dialog.waitFor({ state: "detached" });
   await page.getByRole("textbox").fill("Hello");
   await page.keyboard.press("Enter");
   await page.getByRole("button", { name: "Run it again" }).waitFor();
-  await page.getByText("missing could not be cloned.").waitFor();
+  await page.getByText("missing could not be cloned.").waitFor({ state: "attached" });
   expect(await page.locator(".scroller").getByText("The repository cannot be").count()).toBe(1);
 });

@@ -56,7 +56,10 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
     >
       <Form action={repository === undefined ? text.add : text.save} onSubmit={submit}>
         {repository !== undefined ? (
-          <Field label={isFolder ? text.folder : text.url} hint={text.locationIsFixed} value={repository.location} readOnly />
+          <div class="repository">
+            <p>{repository.location}</p>
+            <p class="soft">{text.locationIsFixed}</p>
+          </div>
         ) : (
           <>
             <Choice label={text.kind} value={kind} choices={Object.entries(text.kinds)} onChange={setKind} />

@@ -28,7 +28,7 @@ interface DeliveryDialogProps {
 export function DeliveryDialog({ session, how, reviewed, onCommit, onClose }: DeliveryDialogProps): JSX.Element {
   const { run, isBusy, problem } = useAction();
   const replacement = useReplacement();
-  const [outcome, setOutcome] = useState<{ readonly branch?: string } | null>(null);
+  const [outcome, setOutcome] = useState<{ readonly branch?: string; readonly unchanged?: boolean } | null>(null);
   const [hasConflicts, setHasConflicts] = useState(false);
   const { id: sessionId } = session;
   const origin = originOf(session);
@@ -65,6 +65,8 @@ export function DeliveryDialog({ session, how, reviewed, onCommit, onClose }: De
       <div role="status">
         {outcome === null ? (
           visibleText(text.effects[how](origin?.branch ?? reviewed.branch ?? ""))
+        ) : outcome.unchanged && how !== "branch" ? (
+          text.alreadyDelivered
         ) : (
           <DeliveryOutcome how={how} branch={outcome.branch} />
         )}

@@ -98,6 +98,7 @@ export const reviewText = {
   replace: "Replace the branch",
   askToMerge: "Ask the agent to merge",
   mergePrompt: (base: string) => `Fetch origin, merge origin/${base} into this branch, resolve the conflicts, and commit the result.`,
+  alreadyDelivered: "Nothing has changed, because your folder already has this work.",
   outcomes: {
     branch: (branch = "") => `Your folder has the branch ${branch}. To work on it there:`,
     merge: (branch = "") => `The commits were merged into ${branch} in your folder.`,

@@ -47,10 +47,15 @@ export function Field({ label, hint, ...attributes }: { label: string; hint?: st
 export function Problem({ message }: { message: string | null }): JSX.Element | null {
   if (message === null) return null;
   return (
-    <p class="bad" role="alert">
+    <p ref={revealInDialog} class="bad" role="alert">
       {message}
     </p>
   );
+}
+
+/** On a small screen, the end of a dialog is out of sight when its form is sent with the Enter key. */
+function revealInDialog(element: HTMLElement | null): void {
+  if (element?.closest("dialog")) element.scrollIntoView({ block: "nearest" });
 }
 
 interface Action {

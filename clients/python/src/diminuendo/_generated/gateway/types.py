@@ -2498,6 +2498,10 @@ class CreateSession(TypedDict):
     """
     source: NotRequired[SourceReference]
     """Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project."""
+    branchHint: NotRequired[SessionName]
+    """Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
+    repository has its own branch.
+    """
     settings: NotRequired[SettingValues]
     """Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
     agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
@@ -5343,6 +5347,10 @@ class NewSession(TypedDict):
     """
     source: NotRequired[SourceReference]
     """Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project."""
+    branchHint: NotRequired[SessionName]
+    """Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered
+    repository has its own branch.
+    """
     settings: NotRequired[SettingValues]
     """Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the
     agent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.
