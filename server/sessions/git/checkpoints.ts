@@ -20,7 +20,7 @@ import { GitError } from "./git.ts";
 import type { GitPlace, GitSandboxes } from "./git-sandboxes.ts";
 import { restoreCheckpoint } from "./restore-checkpoint.ts";
 import { existingMirror } from "./session-base.ts";
-import { takeCheckpoint } from "./take-checkpoint.ts";
+import { type CleanCheckout, storeCheckout, takeCheckpoint } from "./take-checkpoint.ts";
 
 export type { Checkpoint, CheckpointStore };
 
@@ -35,6 +35,7 @@ type Listener = (tenantId: string, session: SessionRuntime, checkpoint: Checkpoi
 interface Occasion extends Pick<CheckpointCreated, "moment" | "turnId"> {
   readonly signal?: AbortSignal | undefined;
   readonly onRead?: () => void;
+  readonly checkout?: CleanCheckout | undefined;
 }
 
 /** State of a session while it is loaded. */
@@ -82,11 +83,12 @@ export class Checkpoints {
   /**
    * Takes a checkpoint outside of the start and end of a turn. Appends `checkpoint.created` unless it equals the newest one.
    *
+   * @param checkout the state of the workspace, if the caller has just created it
    * @returns null if the workspace is no repository
    * @throws GitError
    */
-  async take(tenantId: string, session: SessionRuntime, signal?: AbortSignal): Promise<Checkpoint | null> {
-    return this.#hasRepository(session) ? this.#take(tenantId, session, { moment: "other", signal }) : null;
+  async take(tenantId: string, session: SessionRuntime, signal?: AbortSignal, checkout?: CleanCheckout): Promise<Checkpoint | null> {
+    return this.#hasRepository(session) ? this.#take(tenantId, session, { moment: "other", signal, checkout }) : null;
   }
 
   /**
@@ -184,11 +186,10 @@ export class Checkpoints {
       const store = await this.storeOf(tenantId, record);
       const logged = occasion.moment === "other" || known.newest === null ? await this.#newestLogged(session) : undefined;
       const previous = known.newest ?? (logged === undefined ? null : await store.read(logged));
-      const refreshesIndex = occasion.moment !== "after_turn" && (await this.#mayRefresh(session, occasion));
-      const { onRead = () => undefined } = occasion;
-      const checkpoint = await this.#options.sandboxes.reuse(tenantId, record, (place) =>
-        takeCheckpoint({ place, store, previous, refreshesIndex, onRead, signal }),
-      );
+      const { onRead = () => undefined, checkout } = occasion;
+      const refreshesIndex = occasion.moment !== "after_turn" && checkout === undefined && (await this.#mayRefresh(session, occasion));
+      const read = (place: GitPlace) => takeCheckpoint({ place, store, previous, refreshesIndex, onRead, signal });
+      const checkpoint = await (checkout ? storeCheckout(store, checkout, signal) : this.#options.sandboxes.reuse(tenantId, record, read));
       if (refreshesIndex) known.refreshedAt = await this.#indexTime(record);
       known.newest = checkpoint;
       if (occasion.moment !== "other" || checkpoint.id !== logged) this.#announce(tenantId, session, checkpoint, occasion);

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { readInside } from "../../files/workspace/workspace-path.ts";
-import type { Checkpoint } from "./checkpoint.ts";
+import { type Checkpoint, encodeCheckpoint } from "./checkpoint.ts";
 import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
 import { type Git, GitError } from "./git.ts";
@@ -20,6 +20,11 @@ export interface Taking {
   /** Called when the working files have been read. */
   readonly onRead: () => void;
   readonly signal: AbortSignal;
+}
+
+/** State of a workspace whose index and files are exactly those of a commit of the mirror. */
+export interface CleanCheckout extends Pick<Checkpoint, "branch"> {
+  readonly head: string;
 }
 
 const MAX_ALTERNATES_BYTES = 8192;
@@ -43,6 +48,17 @@ export async function takeCheckpoint({ place, store, previous, refreshesIndex, o
     signal,
   });
   if (!isCopied) await store.keep([checkpoint.id], signal);
+  return checkpoint;
+}
+
+/** Adds the checkpoint of a clean checkout to the store. Needs no sandbox, and reads no working file. @throws GitError */
+export async function storeCheckout(store: CheckpointStore, { head, branch }: CleanCheckout, signal: AbortSignal): Promise<Checkpoint> {
+  const tree = await store.git.text(["rev-parse", "--verify", `${head}^{tree}`], { signal });
+  const { checkpoint, objects } = encodeCheckpoint({ tree, index: tree, head, branch, skipped: [], intended: [] });
+  for (const { bytes } of objects) {
+    await store.git.bytes(["hash-object", "-w", "-t", "commit", "--stdin"], { input: bytes.subarray(bytes.indexOf(0) + 1), signal });
+  }
+  await store.keep([checkpoint.id], signal);
   return checkpoint;
 }
 

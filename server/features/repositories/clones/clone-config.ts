@@ -3,15 +3,11 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { readIfExists } from "../../../core/util/missing-files.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { readInside } from "../../../files/workspace/workspace-path.ts";
-import { alternatesLine } from "../../../sessions/git/checkpoint-store.ts";
+import { ALTERNATES, alternatesLine } from "../../../sessions/git/checkpoint-store.ts";
 import { Git } from "../../../sessions/git/git.ts";
+import type { Author } from "../origins/user-git.ts";
 
 /* The files of `.git` are written without git, which would run programs that an existing configuration names. */
-
-export interface Author {
-  readonly name: string;
-  readonly email: string;
-}
 
 export interface CloneSettings {
   readonly author: Author;
@@ -24,7 +20,6 @@ export interface CloneSettings {
 /** Hashes by the full names of refs. */
 export type Refs = ReadonlyMap<string, string>;
 
-export const ALTERNATES = ".git/objects/info/alternates";
 const HEADS = "refs/heads/";
 
 /** Returns the branches and tags of a mirror. @throws GitError */

@@ -1,5 +1,7 @@
 import type { Sandbox } from "../../../agents/process/sandbox.ts";
-import { Git } from "../../../sessions/git/git.ts";
+import { copyObjects } from "../../../sessions/git/copy-objects.ts";
+import { Git, NO_HOOKS } from "../../../sessions/git/git.ts";
+import { folderGit } from "../origins/folder-git.ts";
 
 /** A repository that is being cloned, in which no agent has worked yet. */
 export interface ClonePlace {
@@ -17,10 +19,21 @@ export interface ClonePlace {
   readonly signal: AbortSignal;
 }
 
+/** In the form of `GIT_CONFIG_PARAMETERS`, because the variables of the proxy use `GIT_CONFIG_COUNT`. */
+const SETTINGS = [...NO_HOOKS, ["gc.auto", "0"], ["maintenance.auto", "false"], ["checkout.workers", "2"]]
+  .map(([key, value]) => `'${key}=${value}'`)
+  .join(" ");
+
 /** Returns git for a repository that is being cloned. It runs no hooks, and never finds a repository above it. */
 export function gitIn({ sandbox, root, environment }: ClonePlace): Git {
-  const settings = "'core.hooksPath=/dev/null' 'core.fsmonitor=false' 'gc.auto=0' 'maintenance.auto=false' 'checkout.workers=2'";
-  return new Git(sandbox, root, { ...environment, GIT_CONFIG_PARAMETERS: settings, GIT_DIR: `${root}/.git`, GIT_WORK_TREE: root });
+  return new Git(sandbox, root, { ...environment, GIT_CONFIG_PARAMETERS: SETTINGS, GIT_DIR: `${root}/.git`, GIT_WORK_TREE: root });
+}
+
+/** Copies objects from a user's folder, to which the sandbox has no access. @param revisions arguments of `git rev-list` */
+export async function copyFromFolder(folder: string, place: ClonePlace, revisions: readonly string[]): Promise<void> {
+  const [to, { signal }] = [gitIn(place), place];
+  const receive = (pack: AsyncIterable<Uint8Array>) => to.bytes(["index-pack", "--stdin"], { input: pack, signal });
+  await copyObjects({ from: folderGit(folder), to, revisions, receive, signal });
 }
 
 /** Whether git reaches a URL through the proxy. The gateway follows no other URL that a repository names. */

@@ -99,12 +99,12 @@ export class CloneQueue {
       report = (next) => git.setFields(tenantId, sessionId, withState(record, next));
       if ((record.source ?? record.repository)?.state !== "cloning") await report({ state: "cloning" });
       let shown = 0;
-      const { ref, notes } = await filler.fill(tenantId, record, signal, (progress) => {
+      const { ref, notes, checkout } = await filler.fill(tenantId, record, signal, (progress) => {
         if (progress < shown + STEP) return;
         shown = progress;
         report({ state: "cloning", progress }).catch(warn("reporting the progress of a clone failed"));
       });
-      await git.checkpoints.take(tenantId, session, signal).catch(warn("the first checkpoint of a clone failed"));
+      await git.checkpoints.take(tenantId, session, signal, checkout).catch(warn("the first checkpoint of a clone failed"));
       await session.cloned(signal).catch(warn("storing the first versions of files failed"));
       if (signal.aborted) return CANCELLED;
       await report({ state: "ready", ref, ...(notes.length > 0 && { message: safeMessage(notes.join(" ")) }) });

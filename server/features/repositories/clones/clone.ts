@@ -2,16 +2,16 @@ import { lstat, mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { whenNotHeld } from "../../../core/util/work-guard.ts";
 import { moveToWorkspace, removeTreeInside } from "../../../files/workspace/workspace.ts";
-import { GitError } from "../../../sessions/git/git.ts";
-import { folderGit } from "../origins/folder-git.ts";
-import { ALTERNATES, borrowObjects, borrows, type Refs, writeRefs } from "./clone-config.ts";
-import { type ClonePlace, gitIn } from "./clone-place.ts";
-import { copyObjects, textOrNull } from "./git-data.ts";
+import { ALTERNATES } from "../../../sessions/git/checkpoint-store.ts";
+import { GitError, OUTSIDE } from "../../../sessions/git/git.ts";
+import { joined } from "../../../sessions/git/work-tree.ts";
+import { borrowObjects, borrows, refsOf, writeRefs } from "./clone-config.ts";
+import { type ClonePlace, copyFromFolder, gitIn } from "./clone-place.ts";
+import { textOrNull } from "./git-data.ts";
 import type { readUncommitted } from "./uncommitted.ts";
 
 export interface CloneStart {
   readonly mirror: string;
-  readonly refs: Refs;
   /** Branch or tag to begin from. */
   readonly ref: string;
   /** Branch to create; null to check out `ref` itself. */
@@ -22,11 +22,14 @@ export interface CloneStart {
 /**
  * Creates what `git clone --shared` would, for which git needs only the objects of the mirror. Nothing of the repository runs.
  *
- * @param place its folder does not exist yet
+ * @param given its folder does not exist yet
+ * @param isMounted whether the sandbox has the mirror. Otherwise git runs outside of it, and copies the objects
  * @throws GitError
  */
-export async function clone(place: ClonePlace, { mirror, refs, ref, branch, uncommitted }: CloneStart): Promise<void> {
+export async function cloneMirror(given: ClonePlace, { mirror, ref, branch, uncommitted }: CloneStart, isMounted: boolean): Promise<void> {
+  const place = isMounted ? given : { ...given, sandbox: OUTSIDE };
   const [git, { root, folder, signal }] = [gitIn(place), place];
+  const refs = await refsOf(mirror, signal);
   const [ofBranch, ofTag] = [refs.get(`refs/heads/${ref}`), refs.get(`refs/tags/${ref}`)];
   const start = uncommitted === null ? (ofBranch ?? ofTag ?? null) : uncommitted.head;
   // A repository without commits has no branch yet.
@@ -39,8 +42,7 @@ export async function clone(place: ClonePlace, { mirror, refs, ref, branch, unco
   if (uncommitted !== null) {
     // The user may have amended the commit before it was mirrored.
     if (start !== null && folder !== null && (await textOrNull(git, ["cat-file", "-e", start], signal)) === null) {
-      const mirrored = [...refs.values()].map((hash) => `^${hash}\n`).join("");
-      await copyObjects(folderGit(folder), git, ["--ignore-missing", "--stdin", start], signal, mirrored);
+      await copyFromFolder(folder, place, ["--ignore-missing", start, ...(ofBranch === undefined ? [] : [`^${ofBranch}`])]);
     }
     await git.bytes(["index-pack", "--stdin"], { input: uncommitted.pack(), signal });
   }
@@ -49,6 +51,11 @@ export async function clone(place: ClonePlace, { mirror, refs, ref, branch, unco
   const files = uncommitted?.tree ?? start;
   if (files !== null) await git.bytes(["read-tree", "--reset", "-u", files], { signal });
   if (uncommitted !== null) await git.bytes(["read-tree", "--reset", uncommitted.index], { signal });
+  if (uncommitted?.intended?.length) {
+    const args = ["--literal-pathspecs", "add", "--intent-to-add", "--force", "--pathspec-from-file=-", "--pathspec-file-nul"];
+    await git.bytes(args, { input: joined(uncommitted.intended), signal });
+  }
+  if (!isMounted) await dissociate(place);
 }
 
 /** Copies the borrowed objects into a clone, so that it no longer needs the mirror. */
@@ -58,17 +65,23 @@ export async function dissociate(place: ClonePlace): Promise<void> {
   await removeTreeInside(place.root, ALTERNATES);
 }
 
-/** Moves a complete clone to the workspace at once, so that a gateway that is killed leaves no part of it there. */
-export async function moveClone(root: string, workspace: string): Promise<void> {
+/**
+ * Moves a complete clone to the workspace at once, so that a gateway that is killed leaves no part of it there.
+ *
+ * @returns false if the workspace has kept its own files, and has received only `.git`
+ */
+export async function moveClone(root: string, workspace: string): Promise<boolean> {
   for (const path of [root, join(root, ".git")]) {
     if (!(await lstat(path)).isDirectory()) throw new GitError("The clone of the repository is incomplete.");
   }
   await whenNotHeld();
   try {
     await rename(root, workspace);
+    return true;
   } catch (error) {
     if (!["ENOTEMPTY", "EEXIST"].includes((error as NodeJS.ErrnoException).code ?? "")) throw error;
     // A fork without a checkpoint has its files already. Against the clone, they are changes that are not committed.
     await moveToWorkspace(workspace, ".git", join(root, ".git"));
+    return false;
   }
 }

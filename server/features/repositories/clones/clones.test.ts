@@ -9,9 +9,11 @@ test("a session gets a branch and the uncommitted files of a folder, which stays
   const { gateway, open, shell } = await startClones();
   const folder = await createRepository({ ".gitignore": "*.env\n", "a b": "1\n", gone: "1\n", "-x": "1\n" });
   await git(folder, "config", "user.name", 'Grace "G" Hopper');
+  await git(folder, "config", "user.email", "grace@example.com");
   await writeFile(join(folder, "a b"), "staged\n");
   await git(folder, "add", "a b");
-  for (const name of ["a b", "ü\nnew", ".env", "other.env"]) await writeFile(join(folder, name), "working\n");
+  for (const name of ["a b", "ü\nnew", ":ü*", ".env", "other.env"]) await writeFile(join(folder, name), "working\n");
+  await git(folder, "--literal-pathspecs", "add", "--intent-to-add", ":ü*");
   await Promise.all([rm(join(folder, "gone")), chmod(join(folder, "-x"), 0o755), symlink("a b", join(folder, "link"))]);
   await symlink(join(await createRepository(), "README.md"), join(folder, "out.env"));
   const [status, before] = [await git(folder, "status", "--porcelain"), await fingerprint(folder)];

@@ -1,4 +1,4 @@
-import { expectSuccess, type Git } from "../../../sessions/git/git.ts";
+import type { Git } from "../../../sessions/git/git.ts";
 
 /** Returns the output of a command; null if it fails. */
 export async function textOrNull(git: Git, args: readonly string[], signal?: AbortSignal): Promise<string | null> {
@@ -9,17 +9,6 @@ export async function textOrNull(git: Git, args: readonly string[], signal?: Abo
 /** Splits the output of a command with `-z`. Pure. */
 export function recordsOf(output: Buffer): string[] {
   return output.toString().split("\0").slice(0, -1);
-}
-
-/**
- * Copies objects as a pack, so that the receiving repository needs no access to the other one.
- *
- * @param revisions arguments of `git rev-list`
- */
-export async function copyObjects(from: Git, to: Git, revisions: readonly string[], signal: AbortSignal, input = ""): Promise<void> {
-  const objects = await from.bytes(["rev-list", "--objects", "--no-object-names", ...revisions], { signal, input });
-  const receive = (pack: AsyncIterable<Uint8Array>) => to.bytes(["index-pack", "--stdin"], { input: pack, signal });
-  expectSuccess(await from.read(["pack-objects", "--quiet", "--stdout", "--delta-base-offset"], { input: objects, signal }, receive));
 }
 
 /** Names the first of some paths in a message. Pure. */

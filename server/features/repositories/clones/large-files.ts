@@ -30,7 +30,7 @@ export async function addLargeFiles(place: ClonePlace): Promise<string[]> {
   await writeWorkspaceFile(root, LARGE_FILES_MARK, "");
   let reason = "The repository is not available.";
   if (folder !== null) {
-    await copyFromFolder(place, folder);
+    await copyContent(place, folder);
     reason = "The folder lacks their content: run git lfs pull there.";
   } else if (url !== null && (await isProxied(place, url))) {
     // Otherwise `.lfsconfig` could name any server.
@@ -46,7 +46,7 @@ export async function addLargeFiles(place: ClonePlace): Promise<string[]> {
   return missing.length === 0 ? [] : [`These files are pointers of Git LFS: ${someOf(missing)}. ${reason}`];
 }
 
-async function copyFromFolder(place: ClonePlace, folder: string): Promise<void> {
+async function copyContent(place: ClonePlace, folder: string): Promise<void> {
   const objects = resolve(folder, await folderGit(folder).text(["rev-parse", "--git-common-dir"]), "lfs", "objects");
   for (const { id } of await pointersOf(place)) {
     place.signal.throwIfAborted();

@@ -2,12 +2,13 @@ import { realpath } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../../files/workspace/workspace.ts";
 import { isWithin, withFolder } from "../../../files/workspace/workspace-path.ts";
-import { GitError } from "../../../sessions/git/git.ts";
+import { GitError, gitFailure } from "../../../sessions/git/git.ts";
 import { folderGit } from "../origins/folder-git.ts";
 import { urlAtServer } from "../origins/git-address.ts";
-import { type Author, addSections } from "./clone-config.ts";
-import { type ClonePlace, gitIn, isProxied } from "./clone-place.ts";
-import { copyObjects, recordsOf, textOrNull } from "./git-data.ts";
+import type { Author } from "../origins/user-git.ts";
+import { addSections } from "./clone-config.ts";
+import { type ClonePlace, copyFromFolder, gitIn, isProxied } from "./clone-place.ts";
+import { recordsOf, textOrNull } from "./git-data.ts";
 import { addLargeFiles } from "./large-files.ts";
 
 interface Submodule {
@@ -78,13 +79,25 @@ async function checkOut(outer: ClonePlace, { path, commit, url: named }: Submodu
   await git.bytes(["init", "--quiet", "--template="], { signal });
   const remote = url === null ? {} : { 'remote "origin"': { url, fetch: "+refs/heads/*:refs/remotes/origin/*" } };
   await addSections(root, { user: { ...author }, ...remote });
-  if (folder === null) await git.bytes(["fetch", "--quiet", "--depth=1", "--no-tags", "origin", commit], { signal });
+  if (folder === null) await fetchCommit(place, commit);
   else {
     await writeWorkspaceFile(root, ".git/shallow", `${commit}\n`);
-    await copyObjects(folderGit(folder), git, ["--no-walk", commit], signal);
+    await copyFromFolder(folder, place, ["--no-walk", commit]);
   }
   await git.bytes(["checkout", "--quiet", "--force", "--detach", commit], { signal });
   return place;
+}
+
+/** @throws GitError with the remedy if the gateway has no access */
+async function fetchCommit(place: ClonePlace, commit: string): Promise<void> {
+  const { url, proxyPort, signal } = place;
+  const { exitCode, lines } = await gitIn(place).run(["fetch", "--quiet", "--depth=1", "--no-tags", "origin", commit], { signal });
+  if (exitCode === 0) return;
+  if (lines.some((line) => /returned error: 403$|^fatal: repository .* not found$/.test(line))) {
+    throw new GitError(`The gateway cannot read ${url}. Register it with a credential, then fork the session or start a new one.`);
+  }
+  const reasons = lines.filter((line) => !line.includes(`:${proxyPort}/git/`));
+  throw new GitError(gitFailure(`Its commit cannot be fetched from ${url}.`, reasons));
 }
 
 /** Returns the folder of a submodule that the user has checked out. Its repository must be part of the outer one. @throws GitError */

@@ -19,6 +19,8 @@ export interface Uncommitted {
   readonly index: string;
   /** Tree of the working files. */
   readonly tree: string;
+  /** Files that the index has without content, after `git add --intent-to-add`, with one character for each byte. */
+  readonly intended?: readonly string[];
   /** Sentences about what it lacks. */
   readonly notes: readonly string[];
 }
@@ -49,14 +51,14 @@ export async function storeUncommitted(folder: string, target: string, signal: A
   const committed = head === null ? null : await git.text(["rev-parse", `${head}^{tree}`], { signal });
   // An index with conflicts has no tree.
   const staged = (await textOrNull(git, [...OPTIONS, "write-tree"], signal)) ?? committed;
-  const notes = await addWorkingFiles(git, folder, signal);
+  const { intended, notes } = await addWorkingFiles(git, folder, signal);
   const tree = await git.text([...OPTIONS, "write-tree"], { signal });
   const index = staged ?? tree;
   const input = [tree, index, ...(committed === null ? [] : [`^${committed}`]), ""].join("\n");
   const write = (pack: AsyncIterable<Uint8Array>) => pipeline(pack, createWriteStream(join(target, PACK), { flush: true }));
   expectSuccess(await git.read(["pack-objects", "--quiet", "--revs", "--stdout"], { input, signal }, write));
   await removeTree(work);
-  await replaceFile(join(target, STATE), JSON.stringify({ head, index, tree, notes } satisfies Uncommitted));
+  await replaceFile(join(target, STATE), JSON.stringify({ head, index, tree, intended, notes } satisfies Uncommitted));
 }
 
 /** Returns what `storeUncommitted` has stored; null if there is nothing. */
@@ -73,17 +75,17 @@ async function copyIndex(source: string, target: string): Promise<void> {
   await utimes(target, facts.atime, facts.mtime);
 }
 
-/** Like `git add -A`, which would run git in nested repositories, and fail on those without commits. Returns notes on what it omits. */
-async function addWorkingFiles(git: Git, folder: string, signal: AbortSignal): Promise<string[]> {
+/** Like `git add -A`, which would run git in nested repositories, and fail on those without commits. */
+async function addWorkingFiles(git: Git, folder: string, signal: AbortSignal): Promise<Required<Pick<Uncommitted, "intended" | "notes">>> {
   const list = async (args: string[]) => fields(await git.bytes([...OPTIONS, ...args], { signal }));
   const update = async (args: string[], paths: readonly string[]) => {
     if (paths.length > 0) await git.bytes([...OPTIONS, "update-index", ...args, "-z", "--stdin"], { input: joined(paths), signal });
   };
-  const changes = await list(["diff-files", "--ignore-submodules=dirty", "--name-status", "-z"]);
-  const paths = (isDeleted: boolean) => changes.filter((_, at) => at % 2 === 1 && (changes[at - 1] === "D") === isDeleted);
-  await update(["--force-remove"], paths(true));
+  const changes = await list(["diff-files", "--ignore-submodules=dirty", "--name-status", "--no-renames", "-z"]);
+  const paths = (kinds: RegExp) => changes.filter((_, at) => at % 2 === 1 && kinds.test(changes[at - 1] ?? ""));
+  await update(["--force-remove"], paths(/D/));
   const untracked = await list(["ls-files", "--others", "--exclude-standard", "-z"]);
-  const [added, omitted] = [paths(false), untracked.filter((path) => path.endsWith("/"))];
+  const [added, omitted] = [paths(/[^D]/), untracked.filter((path) => path.endsWith("/"))];
   let bytes = 0;
   for (const path of untracked.filter((one) => !one.endsWith("/"))) {
     const facts = await lstat(Buffer.concat([Buffer.from(`${folder}/`), Buffer.from(path, "latin1")])).catch(nullIfAbsent);
@@ -93,7 +95,6 @@ async function addWorkingFiles(git: Git, folder: string, signal: AbortSignal): P
   }
   if (bytes > LIMITS.cloneBytes) throw new GitError(`The untracked files are larger than ${LIMITS.cloneBytes / 1024 ** 2} MiB.`);
   await update(["--add", "--remove", "--replace"], added);
-  if (omitted.length === 0) return [];
-  const names = someOf(omitted.map(toText));
-  return [`Untracked repositories and files above ${LIMITS.checkpointFileBytes / 1024 ** 2} MiB are not included: ${names}.`];
+  const note = `Untracked repositories and files above ${LIMITS.checkpointFileBytes / 1024 ** 2} MiB are not included`;
+  return { intended: paths(/A/), notes: omitted.length === 0 ? [] : [`${note}: ${someOf(omitted.map(toText))}.`] };
 }

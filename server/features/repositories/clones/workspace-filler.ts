@@ -5,17 +5,19 @@ import { SecretValues } from "../../../core/security/secret-values.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
 import { readMember } from "../../../identity/people/members/member-store.ts";
-import { OUTSIDE } from "../../../sessions/git/git.ts";
 import type { GitPlace, GitSandboxes } from "../../../sessions/git/git-sandboxes.ts";
-import { baseOf, type SessionBase } from "../../../sessions/git/session-base.ts";
+import { readHead } from "../../../sessions/git/read-head.ts";
+import { baseOf } from "../../../sessions/git/session-base.ts";
+import type { CleanCheckout } from "../../../sessions/git/take-checkpoint.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { limitedDownload } from "../origins/download.ts";
 import type { Mirrors } from "../origins/mirrors.ts";
 import type { Origin } from "../origins/origin.ts";
 import type { Origins } from "../origins/origins.ts";
 import type { Remote, Remotes } from "../origins/remotes.ts";
-import { clone, dissociate, moveClone } from "./clone.ts";
-import { type Author, borrowObjects, borrows, isUnconfigured, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
+import { type Author, folderAuthor } from "../origins/user-git.ts";
+import { cloneMirror, moveClone } from "./clone.ts";
+import { borrowObjects, borrows, isUnconfigured, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
 import type { ClonePlace } from "./clone-place.ts";
 import { copyFiles } from "./copy-files.ts";
 import { copyHooksPath, copyIgnoreRules } from "./folder-rules.ts";
@@ -24,7 +26,6 @@ import { planSetup } from "./setup-record.ts";
 import { UNKNOWN_REF } from "./source-finder.ts";
 import { addSubmodules } from "./submodules.ts";
 import { readUncommitted } from "./uncommitted.ts";
-import { userSetting } from "./user-settings.ts";
 
 export interface WorkspaceFillerOptions {
   readonly storage: Storage;
@@ -41,6 +42,8 @@ export interface FilledWorkspace {
   readonly ref: string;
   /** Sentences about what the clone lacks. */
   readonly notes: readonly string[];
+  /** Undefined if the workspace may have uncommitted files. */
+  readonly checkout: CleanCheckout | undefined;
 }
 
 /** Share of the mirror in the progress of a clone. */
@@ -86,10 +89,12 @@ export class WorkspaceFiller {
     const settings = { author, url: remote?.url ?? null, ref };
     const limits = { maxBytes: LIMITS.cloneBytes, timeoutMs: LIMITS.cloneTimeout, signal };
     const url = folder === null ? settings.url : null;
+    const uncommitted = isRestored ? null : await readUncommitted(layout.uncommitted(session.id));
+    notes.push(...(uncommitted?.notes ?? []));
 
     // The sandbox that has restored a new repository is still open.
     const isNew = isRestored && (await isUnconfigured(layout.workspace(session.id)));
-    const inSandbox = (gitProxy: Remote["gitProxy"] | undefined, work: (place: GitPlace) => Promise<void>) =>
+    const inSandbox = (gitProxy: Remote["gitProxy"] | undefined, work: (place: GitPlace) => Promise<CleanCheckout | undefined>) =>
       isNew && gitProxy === undefined ? sandboxes.reuse(tenantId, session, work) : sandboxes.use(tenantId, session, { gitProxy }, work);
     const fillWith = ({ environment = {}, secrets = [], gitProxy }: Partial<Remote>) =>
       inSandbox(gitProxy, async ({ sandbox, workspace, scratch, mirror }) => {
@@ -97,7 +102,8 @@ export class WorkspaceFiller {
         const hidden = new SecretValues(secrets);
         await limitedDownload(limits, root, async (limited) => {
           const place: ClonePlace = { sandbox, root, folder, url, environment, proxyPort: gitProxy?.port, signal: limited };
-          if (!isRestored) notes.push(...(await this.#clone(place, session, { mirror: base.mirror, ref }, mirror !== null)));
+          if (!isRestored)
+            await cloneMirror(place, { mirror: base.mirror, ref, branch: session.source?.branch ?? null, uncommitted }, mirror !== null);
           else if (mirror !== null && (await borrows(root))) await writeRefs(root, mirror, await refsOf(mirror, limited), ref);
           await writeConfig(root, settings);
           if (folder !== null && !isRestored && this.#options.isDevelopment) await copyIgnoreRules(folder, root);
@@ -105,15 +111,17 @@ export class WorkspaceFiller {
           if (folder !== null) notes.push(...(await copyFiles(folder, origin?.copyFiles ?? [], root, limited)));
           if (folder !== null) await copyHooksPath(folder, root);
         });
-        if (isRestored) return;
+        if (isRestored) return undefined;
         // Nothing may change the folder between its check and its move.
         await sandbox.close();
         if (await borrows(root)) await borrowObjects(root, base.mirror, workspace);
-        await moveClone(root, workspace);
+        const { commit: head = null, branch = null } = (await readHead(root)) ?? {};
+        const isWhole = await moveClone(root, workspace);
+        return isWhole && uncommitted === null && head !== null ? { head, branch } : undefined;
       });
-    await (origin === null || folder !== null ? fillWith({}) : remotes.forGateway(origin, fillWith));
+    const checkout = await (origin === null || folder !== null ? fillWith({}) : remotes.forGateway(origin, fillWith));
     if (origin?.setupCommand) await planSetup(layout, session.id, origin.setupCommand);
-    return { ref, notes };
+    return { ref, notes, checkout };
   }
 
   /** Gives a session access to its origin. */
@@ -121,20 +129,11 @@ export class WorkspaceFiller {
     return this.#options.remotes.forSession(origin, id, source?.branch ?? null);
   }
 
-  /** @param isMounted whether the sandbox has the mirror. Otherwise git runs outside of it, and copies the objects */
-  async #clone(given: ClonePlace, { id, source }: SessionRecord, base: SessionBase, isMounted: boolean): Promise<readonly string[]> {
-    const place = isMounted ? given : { ...given, sandbox: OUTSIDE };
-    const uncommitted = await readUncommitted(this.#options.storage.layout.uncommitted(id));
-    await clone(place, { ...base, refs: await refsOf(base.mirror, place.signal), branch: source?.branch ?? null, uncommitted });
-    if (!isMounted) await dissociate(place);
-    return uncommitted?.notes ?? [];
-  }
-
   async #authorOf(tenantId: string, { createdBy }: SessionRecord, origin: Origin | null): Promise<Author> {
     const { storage, isDevelopment } = this.#options;
-    const own = (key: string) => (isDevelopment && origin?.kind === "folder" ? userSetting(origin.location, key) : null);
-    const [name, email, member] = await Promise.all([own("user.name"), own("user.email"), readMember(storage, tenantId, createdBy)]);
-    const address = member?.email || createdBy;
-    return { name: name ?? address, email: email ?? address };
+    const own = isDevelopment && origin?.kind === "folder" ? await folderAuthor(origin.location) : null;
+    if (own !== null) return own;
+    const address = (await readMember(storage, tenantId, createdBy))?.email || createdBy;
+    return { name: address, email: address };
   }
 }

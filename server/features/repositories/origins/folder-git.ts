@@ -1,14 +1,13 @@
 import { homedir } from "node:os";
 import { join } from "node:path";
 import type { Command } from "../../../agents/process/process-group.ts";
-import { Git, OUTSIDE } from "../../../sessions/git/git.ts";
+import { Git, NO_HOOKS, OUTSIDE } from "../../../sessions/git/git.ts";
 
 type Setting = readonly [key: string, value: string];
 
 /** Settings by which git neither runs programs that a folder names nor maintains its `.git`. */
 const PASSIVE: readonly Setting[] = [
-  ["core.hooksPath", "/dev/null"],
-  ["core.fsmonitor", "false"],
+  ...NO_HOOKS,
   ["core.alternateRefsCommand", "true"],
   ["core.splitIndex", "false"],
   ["core.untrackedCache", "false"],

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { minimalEnvironment } from "../../../../agents/process/process-environment.ts";
 import { GatewayError } from "../../../../core/request/gateway-error.ts";
-import { configVariables, Git, OUTSIDE } from "../../../../sessions/git/git.ts";
+import { configVariables, Git, NO_HOOKS, OUTSIDE } from "../../../../sessions/git/git.ts";
 import type { PushRemote } from "./remote-branches.ts";
 
 /** Variables by which git finds the user's configuration, keys, credential helpers and proxies. */
@@ -19,10 +19,7 @@ const UNATTENDED = {
   GIT_OPTIONAL_LOCKS: "0",
   GIT_NO_REPLACE_OBJECTS: "1",
   LC_ALL: "C",
-  ...configVariables([
-    ["core.hooksPath", "/dev/null"],
-    ["core.fsmonitor", "false"],
-  ]),
+  ...configVariables(NO_HOOKS),
 };
 
 /** Returns git as the user of the gateway's process would run it. Only for development mode. */
