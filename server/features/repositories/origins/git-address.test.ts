@@ -19,6 +19,7 @@ test.each([
   ["git@github.com:acme/website.git", `${PROXY}/acme/website.git`],
   ["ssh://git@github.com/acme/website", `${PROXY}/acme/website`],
   ["https://github.com/globex/website", "https://github.com/globex/website"],
+  ["https://github.com/acme/website-docs", "https://github.com/acme/website-docs"],
   ["https://example.com/acme/website", "https://example.com/acme/website"],
 ])("git finds %s at %s", async (url, expected) => {
   const environment = gitEnvironment(PROXY, "https://github.com/acme/website.git");

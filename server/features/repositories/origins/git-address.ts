@@ -83,6 +83,8 @@ export function gitEnvironment(proxyUrl: string, location: string): Record<strin
   const aliases = [`${origin}/`, `git@${hostname}:`, `ssh://git@${hostname}/`].map((start) => start + pathname.slice(1));
   const settings = [
     ...aliases.map((alias) => [`url.${proxyUrl}${pathname}.insteadOf`, alias]),
+    // Git matches prefixes, and takes the longest one: `acme/site-docs` is not `acme/site`.
+    ...(pathname === "/" ? [] : aliases.flatMap((alias) => [`${alias}-`, `${alias}_`])).map((other) => [`url.${other}.insteadOf`, other]),
     // The proxy is on this machine, whatever proxy the environment names for others.
     [`http.${new URL(proxyUrl).origin}/.proxy`, ""],
     // Git LFS would find out that the proxy has no locks, and store that in the repository together with the key.
