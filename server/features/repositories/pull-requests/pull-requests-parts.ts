@@ -20,12 +20,20 @@ interface Needs {
 
 /** Creates the operations and the job for pushes and pull requests. */
 export function pullRequestParts(
-  { storage, config, now }: ModuleContext,
+  { storage, config, now, log }: ModuleContext,
   { git, directory, owners, records }: SessionParts,
   { github, origins, remotes, branches }: Needs,
 ) {
   const hosts = new CodeHosts({ github, origins, remotes, networks: config.integrationNetworks });
-  const pusher = new Pusher({ layout: storage.layout, checkpoints: git.checkpoints, remotes, github, branches });
+  const pusher = new Pusher({
+    layout: storage.layout,
+    checkpoints: git.checkpoints,
+    sandboxes: git.sandboxes,
+    remotes,
+    github,
+    branches,
+    log,
+  });
   const pullRequests = new PullRequests({ storage, setFields: git.setFields, origins, hosts, pusher, devMode: config.devMode, now });
   directory.keepWhile((sessionId) => pullRequests.isBusy(sessionId));
   const refresh = owners.define("session.pull_request", (session, { tenantId }) => pullRequests.refresh(tenantId, session));

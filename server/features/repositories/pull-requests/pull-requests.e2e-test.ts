@@ -122,6 +122,7 @@ test(
     expect(await propose({ commit: merged })).toMatchObject(conflict);
     expect(await propose({ commit: merged, replaces: one })).toMatchObject(conflict);
     await expectEqual(["one"], two);
+    await commit(`test $(git rev-parse origin/${branch}) = ${merged}`);
   },
   TIME_LIMIT_MS,
 );

@@ -42,7 +42,10 @@ export class CodeHosts {
   /** Returns the host of a repository that is not a folder. */
   async of(origin: Origin): Promise<CodeHost> {
     if (!KINDS.includes(origin.kind)) {
-      const advice = "Push the commit, or register the repository with the kind github, gitlab or gitea.";
+      const advice = [
+        "Push the commit, and open the pull request at the server.",
+        "For later sessions, remove the repository and add it again with the kind github, gitlab or gitea (option --kind).",
+      ].join(" ");
       throw new GatewayError("INVALID_STATE", `A repository of the kind ${origin.kind} has no pull requests. ${advice}`);
     }
     const secret = origin.credential === null ? null : await this.#options.remotes.token(origin);

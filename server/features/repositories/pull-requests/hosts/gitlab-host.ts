@@ -92,11 +92,12 @@ export class GitlabHost implements CodeHost {
       return [];
     const url = `${this.#projects}/${pipeline.project_id}/pipelines/${pipeline.id}`;
     const jobs = [...(await this.#api.list(JOBS, `${url}/jobs?${PAGE}`)), ...(await this.#api.list(JOBS, `${url}/bridges?${PAGE}`))];
-    // A pipeline has no jobs if its configuration is invalid, or if another service runs it.
-    if (jobs.length === 0) return [checkOf("pipeline", CHECK_STATES[pipeline.status] ?? "pending", pipeline.web_url)];
-    return jobs.map(({ name, status, allow_failure: isOptional, web_url: page }) =>
+    const checks = jobs.map(({ name, status, allow_failure: isOptional, web_url: page }) =>
       checkOf(name, status === "manual" && isOptional ? "skipped" : (CHECK_STATES[status] ?? "pending"), page),
     );
+    // No job explains the state of a pipeline whose configuration is invalid, or to which another service reports.
+    const whole = checkOf("pipeline", CHECK_STATES[pipeline.status] ?? "pending", pipeline.web_url);
+    return checks.some(({ state }) => state === whole.state) ? checks : [...checks, whole];
   }
 
   #read(number: number) {
@@ -105,7 +106,15 @@ export class GitlabHost implements CodeHost {
 }
 
 function bodyOf(fields: PullRequestFields) {
-  return { title: joinTitle(GITLAB_DRAFT, fields), description: fields.body, target_branch: fields.base };
+  return { title: joinTitle(GITLAB_DRAFT, fields), description: withoutQuickActions(fields.body), target_branch: fields.base };
+}
+
+/**
+ * Indents lines such as `/approve` by a space, which Markdown does not show. GitLab would remove them from a description, and run them with
+ * the rights of the token. It ignores carriage returns when it looks for them.
+ */
+function withoutQuickActions(text: string): string {
+  return text.replaceAll("\r", "").replace(/^\/\w+(?=\s|$)/gm, " $&");
 }
 
 function pullRequestOf(found: z.infer<typeof MERGE_REQUEST>): HostedPullRequest {

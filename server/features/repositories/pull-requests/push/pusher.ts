@@ -1,11 +1,13 @@
 import { resolve } from "node:path";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { NewPush } from "../../../../../generated/gateway/types.ts";
+import type { Logger } from "../../../../core/observability/logger.ts";
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
 import type { Layout } from "../../../../core/storage/layout.ts";
 import { isAncestor, isSessionCommit, resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
 import type { CheckpointStore, Checkpoints } from "../../../../sessions/git/checkpoints.ts";
 import { Git, GitError } from "../../../../sessions/git/git.ts";
+import type { GitSandboxes } from "../../../../sessions/git/git-sandboxes.ts";
 import type { SessionRuntime } from "../../../../sessions/session-runtime.ts";
 import type { Origin } from "../../origins/origin.ts";
 import type { Remotes } from "../../origins/remotes.ts";
@@ -15,6 +17,7 @@ import { type BranchSources, mayPushTo } from "./github-branch.ts";
 import { pushLfsContent } from "./lfs-push.ts";
 import { divergedBranch, type PushRemote, pushBranch, remoteBranches } from "./remote-branches.ts";
 import { checkSubmodules } from "./submodule-check.ts";
+import { updateTrackingBranch } from "./tracking-branch.ts";
 
 /** Maximum duration of a push, in ms. */
 const PUSH_MS = 3 * LIMITS.cloneTimeout;
@@ -23,6 +26,8 @@ export interface PusherOptions extends BranchSources {
   readonly layout: Layout;
   readonly checkpoints: Pick<Checkpoints, "storeOf" | "take">;
   readonly remotes: Pick<Remotes, "forGateway">;
+  readonly sandboxes: Pick<GitSandboxes, "use">;
+  readonly log: Logger;
 }
 
 export interface PushRequest extends NewPush {
@@ -62,13 +67,24 @@ export class Pusher {
     const signal = AbortSignal.any([request.signal, limit]);
     try {
       const store = await this.#storeWith({ ...request, signal });
-      return await this.#withRemote(request, store, async (remote) =>
+      const pushed = await this.#withRemote(request, store, async (remote) =>
         this.#push({ ...request, signal, store, remote, branches: await remoteBranches(remote, signal) }),
       );
+      await this.#track(request, pushed);
+      return pushed;
     } catch (error) {
       if (limit.aborted) throw new GatewayError("INVALID_STATE", `Pushing took longer than ${PUSH_MS / 60_000} minutes.`);
       throw error instanceof GitError ? new GatewayError("INVALID_STATE", error.message) : error;
     }
+  }
+
+  /** Shows the agent what the server has. For a folder, `origin` is the folder itself, which a push does not change. Never rejects. */
+  async #track({ session, origin: { tenantId, kind }, commit }: PushRequest, { branch, previous }: Pushed): Promise<void> {
+    if (kind === "folder" || previous === commit || session.deletion !== null) return;
+    const { sandboxes, log } = this.#options;
+    await sandboxes
+      .use(tenantId, session.record, {}, (place) => updateTrackingBranch(place, branch, commit))
+      .catch((error: unknown) => log.warn({ tenantId, sessionId: session.record.id, error }, "updating a remote-tracking branch failed"));
   }
 
   /** Returns the session's store, once it has the commit. */

@@ -27,9 +27,12 @@ interface Stored {
 
 const TOKEN = "made-up-token-of-the-host";
 const CREATED_AT = "2026-03-12T09:20:00Z";
+/** Maximum lengths of a title and of a description, in characters. */
+const MAX_LENGTHS = { github: [256, 65_536], gitlab: [255, 1_048_576] } as const;
+const QUERY_FIELDS = { github: ["state", "head"], gitlab: ["state", "source_branch"] };
 const NOT_FOUND: Answer = [404, { message: "Not Found" }];
 
-/** The pull requests of GitHub or GitLab, over a repository that git serves. Also rejects fields that the services would ignore. */
+/** The pull requests of GitHub or GitLab, over a repository that git serves. Also rejects fields that the services would ignore, and the quick actions that GitLab would run. */
 export class MockHost implements TestHost {
   readonly kind: "github" | "gitlab";
   readonly token = TOKEN;
@@ -37,6 +40,8 @@ export class MockHost implements TestHost {
   readonly pushUrl: string;
   /** Requests to the API, as `METHOD PATH STATUS`. */
   readonly answered: string[] = [];
+  /** Status of the job in a failed pipeline of GitLab. The pipeline also fails by the status that another service reports. */
+  jobStatus: "failed" | "success" = "failed";
   readonly #pulls: Stored[] = [];
   readonly #failed = new Set<string>();
 
@@ -70,7 +75,12 @@ export class MockHost implements TestHost {
     const fields = JSON.parse((await text(request)) || "{}") as Fields;
     const route = `${request.method} ${pathname}`;
     const isAuthorized = request.headers.authorization === `${this.kind === "github" ? "token" : "Bearer"} ${TOKEN}`;
-    const answer = () => (this.kind === "github" ? this.#github(route, searchParams, fields) : this.#gitlab(route, searchParams, fields));
+    const isKnownField = ([name, value]: [string, string]) =>
+      name === "page" || name === "per_page" ? /^([1-9]\d?|100)$/.test(value) : QUERY_FIELDS[this.kind].includes(name);
+    const answer = (): Answer | Promise<Answer> => {
+      if (![...searchParams].every(isKnownField)) return [400, { message: "The query is invalid." }];
+      return this.kind === "github" ? this.#github(route, searchParams, fields) : this.#gitlab(route, searchParams, fields);
+    };
     const [status, body] = isAuthorized ? await answer() : [401, { message: "Unauthorized" }];
     const content = JSON.stringify(body);
     const etag = `"${Buffer.from(content).toString("base64url")}"`;
@@ -90,9 +100,14 @@ export class MockHost implements TestHost {
     const [, commit = "", list] = /^GET \/commits\/(\w+)\/(check-runs|status)$/.exec(route) ?? [];
     const runs = this.#failed.has(commit) ? [{ name: "test", status: "completed", conclusion: "failure", html_url: null }] : [];
     if (list !== undefined) return [200, list === "status" ? { statuses: [] } : { check_runs: runs }];
+    const long = this.#tooLong(fields["title"], fields["body"]);
+    if (long !== null) return invalid(`${long.field} is too long (maximum is ${long.max} characters)`);
     if (route === "POST /api/graphql") {
       const found = this.#pulls.find(({ number }) => `PR_${number}` === (fields["variables"] as Fields)["id"]);
-      Object.assign(found ?? {}, { draft: String(fields["query"]).includes("convertPullRequestToDraft") });
+      const [, mutation] =
+        /\b(convertPullRequestToDraft|markPullRequestReadyForReview)\(input: \{ pullRequestId: /.exec(String(fields["query"])) ?? [];
+      if (found === undefined || mutation === undefined) return [200, { errors: [{ message: "The mutation is invalid." }] }];
+      found.draft = mutation === "convertPullRequestToDraft";
       return [200, { data: {} }];
     }
     if (route === "GET /pulls") {
@@ -111,6 +126,7 @@ export class MockHost implements TestHost {
     const found = this.#pulls[Number(/^(?:GET|PATCH) \/pulls\/(\d+)$/.exec(route)?.[1]) - 1];
     if (found === undefined) return NOT_FOUND;
     if (!fits(fields, [], ["title", "body", "base"])) return invalid("Invalid request.");
+    if ((await this.#tip(String(fields["base"] ?? found.base))) === null) return invalid("Proposed base branch was not found");
     return [200, await view(Object.assign(found, fields))];
   }
 
@@ -127,22 +143,41 @@ export class MockHost implements TestHost {
     };
     const stored = { title: fields["title"], body: fields["description"], base: fields["target_branch"] };
     if (route === "GET ") return [200, { id: 7, path_with_namespace: "acme/website" }];
-    if (route === "GET /pipelines/1/jobs") return [200, [{ name: "test", status: "failed", allow_failure: false }]];
+    if (route === "GET /pipelines/1/jobs") return [200, [{ name: "test", status: this.jobStatus, allow_failure: false }]];
     if (route === "GET /pipelines/1/bridges") return [200, []];
     if (route === "GET /merge_requests") {
       if (query.get("state") !== "opened") return [400, { error: "state does not have a valid value" }];
-      return [200, await Promise.all(this.#pulls.filter(({ isOpen, head }) => isOpen && head === query.get("source_branch")).map(view))];
+      const open = await Promise.all(this.#pulls.filter(({ isOpen, head }) => isOpen && head === query.get("source_branch")).map(view));
+      return [200, open.map(({ head_pipeline: _omitted, ...basic }) => basic)];
     }
     if (route === "POST /merge_requests") {
       if (!fits(fields, ["source_branch", "target_branch", "title"], ["description"])) return [400, { error: "a field is invalid" }];
       const head = String(fields["source_branch"]);
-      if (this.#hasOpen(head, String(stored.base))) return [409, { message: ["Another open merge request already exists"] }];
-      return [201, await view(this.#add({ ...stored, head }))];
+      return this.#gitlabRejection(fields, head) ?? [201, await view(this.#add({ ...stored, head }))];
     }
     const found = this.#pulls[Number(/^(?:GET|PUT) \/merge_requests\/(\d+)$/.exec(route)?.[1]) - 1];
     if (found === undefined) return NOT_FOUND;
-    if (!fits(fields, [], ["title", "description", "target_branch"])) return [400, { error: "a field is invalid" }];
-    return [200, await view(Object.assign(found, route.startsWith("PUT") ? stored : {}))];
+    if (route.startsWith("GET")) return [200, await view(found)];
+    if (!fits(fields, ["title", "target_branch"], ["description"])) return [400, { error: "a field is invalid" }];
+    return this.#gitlabRejection(fields, found.head, found) ?? [200, await view(Object.assign(found, stored))];
+  }
+
+  /** Validates a merge request that is created or changed. */
+  #gitlabRejection({ title, description, target_branch: base }: Fields, head: string, current?: Stored): Answer | null {
+    if (head === base) return [422, { message: ["You can't use same project/branch for source and target"] }];
+    if (base !== current?.base && this.#hasOpen(head, String(base)))
+      return [409, { message: ["Another open merge request already exists"] }];
+    if (String(title).trim() === "") return [400, { message: { title: ["can't be blank"] } }];
+    if (/^\/(approve|close|merge)( |$)/im.test(String(description).replaceAll("\r", "")))
+      return [400, { error: "a quick action would run" }];
+    const long = this.#tooLong(title, description);
+    return long && [400, { message: { [long.field]: [`is too long (maximum is ${long.max} characters)`] } }];
+  }
+
+  #tooLong(title: unknown, body: unknown): { field: string; max: number } | null {
+    const [ofTitle, ofBody] = MAX_LENGTHS[this.kind];
+    if ([...String(title)].length > ofTitle) return { field: "title", max: ofTitle };
+    return [...String(body)].length > ofBody ? { field: this.kind === "github" ? "body" : "description", max: ofBody } : null;
   }
 
   #add(fields: Fields): Stored {
