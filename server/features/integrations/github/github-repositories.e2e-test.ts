@@ -46,7 +46,7 @@ async function fileNames(folder: string): Promise<string[]> {
   return (await readdir(folder)).sort();
 }
 
-test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repository, and never has the token", async () => {
+test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repository, never has the token, and is forked", async () => {
   const { github, agents, gateway, client, lines } = await connected();
   await github.addRepository("acme", "website", { "README.md": "# Website\n", "src/index.html": "<p>Hello</p>\n" });
   await github.addRepository("acme", "secrets");
@@ -64,17 +64,16 @@ test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repo
   expect((await git("remote", "get-url", "--all", "origin")).stdout).toContain("127.0.0.1");
   expect(await readFile(join(workspace, ".git/config"), "utf8")).toContain(`url = ${github.url}/acme/website.git`);
 
+  // The large file is neither compressed nor left in the workspace, where each checkpoint and file version would copy it.
   await writeFile(join(workspace, "large"), randomBytes(20 * 1024 * 1024));
-  await git("checkout", "-q", "-b", "change");
-  await git("add", "large");
-  await git("commit", "-q", "-m", "Add a large file");
-  await git("push", "-q", "origin", "change");
+  const push = "git checkout -qb change; git add large; git commit -qm 'Add a large file'; git push -q origin change; git checkout -q main";
+  await run("sh", ["-ec", push], { cwd: workspace, env: { ...env, GIT_CONFIG_PARAMETERS: "'core.compression=0' 'pack.window=0'" } });
+  await writeFile(join(workspace, "README.md"), "# Better\n");
   const { stdout: pushed } = await run("git", ["log", "-1", "--format=%ae %s", "change"], { cwd: github.pathOf("acme", "website") });
   expect(pushed).toMatch(/^\S+@?\S* Add a large file$/m);
   await git("fetch", "-q", "origin");
 
-  const proxy = Object.values(provisions?.environment ?? {}).find((value) => value.includes("/git/")) ?? Object.keys(env).join();
-  const base = /http:\/\/127\.0\.0\.1:\d+\/git\/[\w-]+/.exec(JSON.stringify(provisions?.environment))?.[0] ?? proxy;
+  const base = /http:\/\/127\.0\.0\.1:\d+\/git\/[\w-]+/.exec(JSON.stringify(provisions?.environment))?.[0];
   await expect(git("clone", "-q", `${base}/acme/secrets`, "other")).rejects.toThrow("access to acme/website only");
   expect((await fetch(`${base}/acme/secrets/info/refs?service=git-upload-pack`)).status).toBe(403);
   for (const path of ["info/refs", "HEAD", "objects/info/packs", "git-upload-archive"]) {
@@ -85,17 +84,23 @@ test("an agent works in a clone, fetches and pushes 20 MB, reaches no other repo
   turn.complete();
   await client.turnEnd(turnId);
   const changed = client.heard.flatMap((event) => (event.type === "file_changed" ? [event.path] : []));
-  expect(changed).toEqual(["large"]);
+  expect(changed).toEqual(["README.md"]);
   const { stdout: found } = await run("grep", ["-rlaF", GITHUB_TOKEN, gateway.dataDir]).catch((error: { stdout: string }) => error);
   expect(found).toBe("");
   for (const text of [JSON.stringify(env), JSON.stringify(client.heard), lines.join()]) expect(text).not.toContain(GITHUB_TOKEN);
+
+  const fork = (await (await gateway.request("POST", `/api/v1/sessions/${session.id}/fork`, { body: {} })).json()) as Session;
+  await client.request({ type: "run_turn", sessionId: fork.id, text: "go" }, "ack");
+  (await agents.next()).complete();
+  expect(agents.context?.workspace).toContain(fork.id);
+  expect((await run("git", ["status", "--porcelain"], { cwd: agents.context?.workspace })).stdout).toBe(" M README.md\n");
 
   await client.request({ type: "delete_session", sessionId: session.id }, "session_deleted");
   expect((await fetch(`${base}/acme/website/info/refs?service=git-upload-pack`)).status).toBe(403);
 });
 
-test("a repository or branch that does not exist is rejected at once, and one without commits is cloned", async () => {
-  const { github, client } = await connected();
+test("a missing repository or branch is rejected at once, and a clone that fails says why and is tried again", async () => {
+  const { github, agents, client } = await connected();
   await github.addRepository("acme", "website");
   for (const [repository, path] of [
     [{ owner: "acme", name: "nothing" }, "/repository"],
@@ -104,14 +109,6 @@ test("a repository or branch that does not exist is rejected at once, and one wi
     const refused = await client.request({ type: "create_session", agentType: "scripted", repository }, "error");
     expect(refused).toMatchObject({ code: "NOT_FOUND", details: [{ path }] });
   }
-  await run("git", ["update-ref", "-d", "refs/heads/main"], { cwd: github.pathOf("acme", "website") });
-  const { id } = await create(client, REPOSITORY);
-  expect((await settled(client, id)).session.repository).toMatchObject({ state: "ready" });
-});
-
-test("a clone that fails says why, and the next turn tries again", async () => {
-  const { github, agents, client } = await connected();
-  await github.addRepository("acme", "website");
   await run("mv", [github.pathOf("acme", "website"), github.pathOf("acme", "hidden")]);
   const { id } = await create(client, REPOSITORY);
   const { repository } = (await settled(client, id)).session;
@@ -123,9 +120,10 @@ test("a clone that fails says why, and the next turn tries again", async () => {
   expect(await fileNames(agents.context?.workspace ?? "")).toEqual([".git", "README.md"]);
 });
 
-test("a session that is deleted while its repository is cloned leaves nothing behind", async () => {
+test("a session that is deleted during its clone leaves nothing behind, and a repository without commits is cloned", async () => {
   const { github, gateway, client } = await connected();
   await github.addRepository("acme", "website");
+  await run("git", ["update-ref", "-d", "refs/heads/main"], { cwd: github.pathOf("acme", "website") });
   const { promise, resolve } = Promise.withResolvers<void>();
   github.gate = promise;
   const { id } = await create(client, REPOSITORY);
@@ -140,6 +138,7 @@ test("a session that is deleted while its repository is cloned leaves nothing be
       ),
     )
     .toBe(false);
+  expect((await settled(client, (await create(client, REPOSITORY)).id)).session.repository).toMatchObject({ state: "ready" });
 });
 
 test("a gateway that is killed in the middle of a clone clones again", async () => {
@@ -163,24 +162,4 @@ test("a gateway that is killed in the middle of a clone clones again", async () 
   const folder = join(gateway.dataDir, "sessions", session.id);
   expect(await fileNames(join(folder, "workspace"))).toEqual([".git", "README.md"]);
   expect((await readdir(folder, { recursive: true })).filter((name) => /^git-[^/]+\/clone$/.test(name))).toEqual([]);
-});
-
-test("a fork has the files of the agent, and a repository of its own", async () => {
-  const { github, agents, gateway, client } = await connected();
-  await github.addRepository("acme", "website");
-  const { id } = await create(client, REPOSITORY);
-  await client.join(id);
-  const { turnId = "" } = await client.request({ type: "run_turn", sessionId: id, text: "go" }, "ack");
-  const turn = await agents.next();
-  await writeFile(join(agents.context?.workspace ?? "", "README.md"), "# Better\n");
-  turn.complete();
-  await client.turnEnd(turnId);
-  const response = await gateway.request("POST", `/api/v1/sessions/${id}/fork`, { body: {} });
-  const fork = (await response.json()) as Session;
-  await client.request({ type: "run_turn", sessionId: fork.id, text: "go" }, "ack");
-  (await agents.next()).complete();
-  const workspace = agents.context?.workspace ?? "";
-  expect(workspace).toContain(fork.id);
-  const { stdout } = await run("git", ["status", "--porcelain"], { cwd: workspace });
-  expect(stdout).toBe(" M README.md\n");
 });

@@ -112,7 +112,7 @@ test("an empty repository, submodules and files of Git LFS come from the folder,
   const work = "touch a.bin; echo committed > b.bin; git add b.bin; git commit -qm B; echo untracked > c.bin";
   expect(await shell(id, `cat vendor/*/lib.txt a.bin; git status -s; ${work}`)).toBe("library\nbase");
   // The first checkpoint is not read from the files, and equals the next one, which is.
-  const history = await (await gateway.request("GET", `/api/v1/sessions/${id}/events?types=checkpoint.created`)).text();
+  const history = await (await gateway.request("GET", `/api/v1/sessions/${id}/events`)).text();
   const [first, beforeTurn] = history.match(/"checkpoint":"\w+"/g) ?? [];
   expect([first, beforeTurn]).toEqual([expect.any(String), first]);
   expect(client.heard.find((event) => event.type === "checkpoint.created")?.tree).toBe(await git(folder, "rev-parse", "HEAD^{tree}"));
