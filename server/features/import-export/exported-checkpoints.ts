@@ -2,7 +2,7 @@ import { createWriteStream, existsSync } from "node:fs";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { CheckpointStore } from "../../sessions/git/checkpoints.ts";
+import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { expectSuccess, Git, GitError } from "../../sessions/git/git.ts";
 import { baseOf } from "../../sessions/git/session-base.ts";
 import type { SessionGit } from "../../sessions/git/session-git.ts";

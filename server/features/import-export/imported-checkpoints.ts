@@ -1,11 +1,10 @@
 import { createReadStream, existsSync } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
-import type { Readable } from "node:stream";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ArchivedCheckpoints } from "../../../generated/gateway/types.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { adoptSessionBranch } from "../../sessions/git/adopt-branch.ts";
-import { expectSuccess, type Git, GitError } from "../../sessions/git/git.ts";
+import { GitError } from "../../sessions/git/git.ts";
 import { isSessionBranch, sessionBranch } from "../../sessions/git/session-branch.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { sessionEntries, waitingPack } from "./archive/archive-format.ts";
@@ -13,6 +12,10 @@ import { hasRoom } from "./archive/disk-room.ts";
 import type { ReadSession } from "./archive/session-source.ts";
 import type { ImportContext } from "./parts/archive-part.ts";
 import type { TransferRun } from "./transfer-services.ts";
+import { treeSizes } from "./tree-sizes.ts";
+
+/** Suffixes of a checkpoint's ID that name its working files, index, conflicts and HEAD. */
+const CHECKPOINT_TREES = ["", "^1", "^1^1", "^2"];
 
 /** Drops the source of an imported session unless the tenant has that repository. Gives the session its own branch. */
 export async function withOwnSource(
@@ -39,12 +42,13 @@ export async function restoreRepository({ originalId, id, record, checkpoints }:
   if (record === null) return;
   const { layout } = run.storage;
   const pack = waitingPack(layout, id);
+  const entry = sessionEntries(originalId ?? id).checkpoints;
   try {
     // If the pack is missing, the thread has reported why.
-    if (checkpoints !== undefined && existsSync(pack)) await unpack(record, checkpoints, pack, run);
+    const leftOut = checkpoints !== undefined && existsSync(pack) ? await unpack(record, checkpoints, pack, run) : 0;
+    if (leftOut > 0) run.tally.error({ entry }, `Checkpoints that exceed ${maximumOf(run)} are left out: ${leftOut}.`);
   } catch (error) {
     if (!(error instanceof GitError)) throw error;
-    const entry = sessionEntries(originalId ?? id).checkpoints;
     run.tally.error({ entry }, `The session has its files, but not its repository. ${error.message}`);
   } finally {
     if (checkpoints !== undefined) await rm(pack, { force: true });
@@ -53,35 +57,33 @@ export async function restoreRepository({ originalId, id, record, checkpoints }:
   if ((await statWorkspaceEntry(layout.workspace(id), ".git/HEAD")) !== null) await writeFile(layout.pendingSetup(id), "");
 }
 
-async function unpack(record: SessionRecord, { ids, current, base }: ArchivedCheckpoints, pack: string, run: TransferRun): Promise<void> {
-  const { git, tenantId, signal } = run;
+/** Returns the number of checkpoints that are left out because they are too large. */
+async function unpack(record: SessionRecord, { ids, current, base }: ArchivedCheckpoints, pack: string, run: TransferRun): Promise<number> {
+  const { git, storage, limits, tenantId, signal } = run;
   const store = await git.checkpoints.storeOf(tenantId, record);
-  await store.receive(createReadStream(pack), ids, signal);
+  // A checkpoint without its ref cannot be restored.
+  await store.receive(createReadStream(pack), [], signal);
+  const revisions = ids.flatMap((id) => CHECKPOINT_TREES.map((parent) => id + parent));
+  const sizes = await treeSizes(store.git, revisions, signal);
+  const sizesOf = (at: number) => sizes.slice(at * CHECKPOINT_TREES.length, (at + 1) * CHECKPOINT_TREES.length);
+  const fitting = ids.filter((_, at) =>
+    sizesOf(at).every(({ entries, bytes }) => entries <= limits.archiveEntries && bytes <= LIMITS.cloneBytes),
+  );
+  await store.keep(fitting, signal);
   if (base !== undefined) await store.git.bytes(["update-ref", "refs/base", `${base}^{commit}`]);
-  if (current === undefined) return;
-  const checkpoint = await store.read(current);
-  if (checkpoint === null) throw new GitError("The archive lacks its current checkpoint.");
-  for (const tree of new Set([checkpoint.tree, checkpoint.index, checkpoint.conflicts ?? checkpoint.index]))
-    await checkSize(store.git, tree, run);
-  await git.checkpoints.restore(tenantId, record, current, signal);
-  await adoptSessionBranch(git.sandboxes, tenantId, record, checkpoint.branch);
+  if (current !== undefined) {
+    if (ids.includes(current) && !fitting.includes(current)) throw new GitError(`Its checkpoint exceeds ${maximumOf(run)}.`);
+    const checkpoint = await store.read(current);
+    if (checkpoint === null) throw new GitError("The archive lacks its current checkpoint.");
+    if (!sizesOf(ids.indexOf(current)).every(({ bytes }) => hasRoom(storage.layout.files, bytes))) {
+      throw new GitError("The disk has no room for its checkpoint.");
+    }
+    await git.checkpoints.restore(tenantId, record, current, signal);
+    await adoptSessionBranch(git.sandboxes, tenantId, record, checkpoint.branch);
+  }
+  return ids.length - fitting.length;
 }
 
-/** Checks a tree before it is written: a small pack can describe any number of files. @throws GitError */
-async function checkSize(store: Git, tree: string, { storage, limits, signal }: TransferRun): Promise<void> {
-  let [entries, bytes] = [0, 0];
-  const measure = async (output: Readable) => {
-    let begun = "";
-    for await (const text of output.setEncoding("latin1")) {
-      const sizes = `${begun}${text}`.split("\n");
-      begun = sizes.pop() ?? "";
-      entries += sizes.length;
-      for (const size of sizes) bytes += Number(size) || 0;
-      if (entries > limits.archiveEntries || bytes > LIMITS.cloneBytes) {
-        throw new GitError(`Its checkpoint exceeds the maximum of ${limits.archiveEntries} files or ${LIMITS.cloneBytes} bytes.`);
-      }
-    }
-  };
-  expectSuccess(await store.read(["ls-tree", "-r", "-t", "--format=%(objectsize)", tree], { signal }, measure));
-  if (!hasRoom(storage.layout.files, bytes)) throw new GitError("The disk has no room for its checkpoint.");
+function maximumOf({ limits }: TransferRun): string {
+  return `the maximum of ${limits.archiveEntries} files or ${LIMITS.cloneBytes} bytes`;
 }

@@ -1,5 +1,6 @@
 import type { DurableEvent, FileChanged, FileRestored } from "../../../generated/gateway/types.ts";
 import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, type SessionTotals } from "../../core/storage/session-totals.ts";
+import { absentPaths } from "../git/checkpoint.ts";
 import { type ReadTurn, trackTurn } from "../state/open-turn.ts";
 
 export type FileEvent = FileChanged | FileRestored;
@@ -40,7 +41,7 @@ export class ForkedLog {
       this.files.push(event);
       this.newest?.changed.add(event.path);
     }
-    if (event.type === "checkpoint.created") this.checkpoints.set(event.checkpoint, event.skipped?.map(({ path }) => path) ?? []);
+    if (event.type === "checkpoint.created") this.checkpoints.set(event.checkpoint, absentPaths(event.skipped ?? []));
     if (event.type === "checkpoint.created" || event.type === "session_rewound") this.setNewest(event.checkpoint);
   }
 

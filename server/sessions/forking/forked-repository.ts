@@ -4,11 +4,13 @@ import { join } from "node:path";
 import type { SessionSource } from "../../../generated/gateway/types.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { nullIfAbsent } from "../../core/util/missing-files.ts";
+import { prependExclusions } from "../../files/workspace/git-exclusions.ts";
 import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, openInside } from "../../files/workspace/workspace-path.ts";
 import { adoptSessionBranch } from "../git/adopt-branch.ts";
 import type { Checkpoint, CheckpointStore } from "../git/checkpoints.ts";
 import { expectSuccess, Git } from "../git/git.ts";
+import { globalIgnoreRules } from "../git/global-ignore-rules.ts";
 import { sessionBranch } from "../git/session-branch.ts";
 import type { SessionGit } from "../git/session-git.ts";
 import type { SessionRecord } from "../session-record.ts";
@@ -89,11 +91,13 @@ async function restoreInFork(options: RepositoryFork, id: string): Promise<{ sto
   const from = await git.checkpoints.storeOf(tenantId, original);
   const checkpoint = await from.read(id);
   if (checkpoint === null) return null;
+  await mkdir(layout.session(fork.id), { recursive: true });
   const store = await git.checkpoints.storeOf(tenantId, fork);
   await copyStore(from, store, [...options.checkpoints, id]);
   await git.checkpoints.restore(tenantId, fork, id);
   const rules = await openInside(workspaceOf(layout, original), EXCLUDE).catch(nullIfOutside);
   if (rules !== null) await writeWorkspaceFile(layout.workspace(fork.id), EXCLUDE, await rules.read(EXCLUDE_BYTES));
+  await prependExclusions(layout.workspace(fork.id), [Buffer.from(await globalIgnoreRules(original))]);
   await adoptSessionBranch(git.sandboxes, tenantId, fork, checkpoint.branch);
   return { store, checkpoint };
 }

@@ -9,6 +9,8 @@ import { expectSuccess, Git } from "./git.ts";
 
 /** File of a workspace that names the repository from which it borrows objects. See `alternatesLine`. */
 export const ALTERNATES = ".git/objects/info/alternates";
+/** Folder of a store with the content of LFS pointers that the mirror lacked, by hash. */
+export const STORED_LFS_CONTENT = "objects/lfs";
 const CONFIG = `[core]
 	repositoryformatversion = 0
 	bare = true
@@ -46,20 +48,21 @@ export class CheckpointStore {
   }
 
   /**
-   * Opens a store, and creates it if necessary. Do not call it twice at a time for one store.
+   * Opens a store, and creates it if necessary. Do not call it twice at a time for one store. Fails with ENOENT if the folder above
+   * it is missing, so that the folder of a deleted session is not created again.
    *
    * @param mirror null if there is none yet
    */
   static async open(path: string, mirror: string | null): Promise<CheckpointStore> {
     if ((await readIfExists(join(path, "HEAD"))) === null) {
-      for (const folder of ["objects/info", "objects/pack", "refs"]) await mkdir(join(path, folder), { recursive: true });
+      for (const folder of [".", "objects", "objects/info", "objects/pack", "refs"]) await makeFolder(join(path, folder));
       await replaceFile(join(path, "config"), CONFIG);
       await replaceFile(join(path, "HEAD"), "ref: refs/heads/none\n");
     }
     if (mirror !== null) {
       const [file, line] = [join(path, "objects/info/alternates"), alternatesLine(path, mirror)];
       if ((await readIfExists(file)) !== line) {
-        await mkdir(join(path, "objects/info"), { recursive: true });
+        await makeFolder(join(path, "objects/info"));
         await replaceFile(file, line);
       }
     }
@@ -93,9 +96,10 @@ export class CheckpointStore {
     await this.git.bytes(["update-ref", "--stdin"], { input, signal });
   }
 
-  /** Removes incomplete packs, and combines the others if there are many. No object is lost. Nothing else may add a pack meanwhile. */
+  /** Removes incomplete files, and combines the packs if there are many. No object is lost. Nothing else may add content meanwhile. */
   async compact(signal: AbortSignal): Promise<void> {
     await this.#remove("objects/pack", /^\.?tmp[_-]/);
+    await this.#remove(STORED_LFS_CONTENT, /^[0-9a-f]{64}-/);
     if ((await namesIn(join(this.path, "objects/pack"))).filter((name) => name.endsWith(".pack")).length < MAX_PACKS) return;
     await this.git.bytes(["repack", "-a", "-d", "-q", "-n", "--local", "--keep-unreachable", "--no-write-bitmap-index"], { signal });
     await this.#remove(".", /^packed-refs\.(lock|new)$/);
@@ -115,6 +119,13 @@ export class CheckpointStore {
 export function alternatesLine(gitFolder: string, mirror: string): string {
   const isDirect = relative(realPathOf(gitFolder), realPathOf(mirror)) === relative(gitFolder, mirror);
   return `${isDirect ? relative(join(gitFolder, "objects"), join(mirror, "objects")) : resolve(mirror, "objects")}\n`;
+}
+
+/** Creates a folder unless it exists, but not its parent. */
+async function makeFolder(path: string): Promise<void> {
+  await mkdir(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== "EEXIST") throw error;
+  });
 }
 
 /** Resolves the links in the part of a path that exists. */

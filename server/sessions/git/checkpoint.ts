@@ -75,6 +75,11 @@ export function decodeCheckpoint(id: string, commit: string): Checkpoint | null 
   return checkpoint.id === id ? checkpoint : null;
 }
 
+/** Returns the skipped paths that have no entry in the checkpoint's tree, as a submodule has. Pure. */
+export function absentPaths(skipped: readonly SkippedPath[]): string[] {
+  return skipped.filter(({ reason }) => reason !== "submodule").map(({ path }) => path);
+}
+
 function isSkippedPath(value: unknown): value is SkippedPath {
   return isRecord(value) && typeof value["path"] === "string" && SKIP_REASONS.has(value["reason"]);
 }

@@ -1,4 +1,5 @@
 import { lstatSync } from "node:fs";
+import { mkdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { CheckpointCreated, SessionRewound } from "../../../generated/gateway/types.ts";
@@ -7,6 +8,7 @@ import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { nullIfAbsent } from "../../core/util/missing-files.ts";
 import { SerialQueue } from "../../core/util/serial-queue.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { upToDateQuery } from "../history/session-query.ts";
@@ -40,6 +42,7 @@ interface Occasion extends Pick<CheckpointCreated, "moment" | "turnId"> {
 
 /** State of a session while it is loaded. */
 interface Known {
+  readonly session: SessionRuntime;
   newest: Checkpoint | null;
   /** Modification time of the index when it was refreshed. */
   refreshedAt: number;
@@ -57,8 +60,7 @@ export class Checkpoints {
   readonly #options: CheckpointsOptions;
   readonly #work = new SerialQueue();
   readonly #opening = new SerialQueue();
-  readonly #known = new WeakMap<SessionRuntime, Known>();
-  readonly #stopped = new WeakMap<SessionRecord, SessionRuntime>();
+  readonly #known = new WeakMap<SessionRecord, Known>();
   readonly #listeners: Listener[] = [];
 
   constructor(options: CheckpointsOptions) {
@@ -70,13 +72,15 @@ export class Checkpoints {
     this.#listeners.push(listener);
   }
 
-  /** Returns the store of a session, which it creates if necessary. */
+  /** Returns the store of a session, which it creates if necessary. @throws GatewayError if the session was deleted */
   storeOf(tenantId: string, record: SessionRecord): Promise<CheckpointStore> {
     const { layout } = this.#options.storage;
     return this.#opening.run(record.id, async () => {
-      // Opening would create the folder of the session again.
-      if (this.#stopped.get(record)?.deletion != null) throw sessionNotFound(record.id);
-      return CheckpointStore.open(resolve(layout.checkpoints(record.id)), await existingMirror(layout, tenantId, record));
+      if (this.#known.get(record)?.session.deletion != null) throw sessionNotFound(record.id);
+      const mirror = await existingMirror(layout, tenantId, record);
+      const store = await CheckpointStore.open(resolve(layout.checkpoints(record.id)), mirror).catch(nullIfAbsent);
+      if (store === null) throw sessionNotFound(record.id);
+      return store;
     });
   }
 
@@ -122,10 +126,10 @@ export class Checkpoints {
    * ignores nor skips, and ends a rebase. Appends no event. Nothing else may write the workspace meanwhile.
    *
    * @param kept further files that are not deleted
-   * @returns true if the repository was missing or damaged, and has been created without remotes and other branches
+   * @returns the folder of the workspace to which a damaged repository was moved; null if there was none
    * @throws GitError
    */
-  restore(tenantId: string, record: SessionRecord, id: string, stop?: AbortSignal, kept: readonly string[] = []): Promise<boolean> {
+  restore(tenantId: string, record: SessionRecord, id: string, stop?: AbortSignal, kept: readonly string[] = []): Promise<string | null> {
     return this.#work.run(record.id, () =>
       limited("Restoring the checkpoint", [stop], async (signal) => {
         const store = await this.storeOf(tenantId, record);
@@ -143,9 +147,8 @@ export class Checkpoints {
 
   /** Stops the checkpoints of a session that have begun. Resolves when nothing writes to its folder any more. */
   async stop(session: SessionRuntime): Promise<void> {
-    this.#stopped.set(session.record, session);
-    await this.#opening.run(session.record.id, async () => undefined);
     const known = this.#knownOf(session);
+    await this.#opening.run(session.record.id, async () => undefined);
     known.stop.abort();
     known.stop = new AbortController();
     await this.#work.run(session.record.id, () => this.#options.sandboxes.release(session.record.id));
@@ -161,8 +164,9 @@ export class Checkpoints {
   }
 
   #knownOf(session: SessionRuntime): Known {
-    const known = this.#known.get(session) ?? { newest: null, refreshedAt: 0, stop: new AbortController() };
-    this.#known.set(session, known);
+    const found = this.#known.get(session.record);
+    const known = found?.session === session ? found : { session, newest: null, refreshedAt: 0, stop: new AbortController() };
+    this.#known.set(session.record, known);
     return known;
   }
 
@@ -183,6 +187,7 @@ export class Checkpoints {
     const { signal: closed } = known.stop;
     const take = async (signal: AbortSignal) => {
       if (session.deletion !== null) throw sessionNotFound(record.id);
+      await mkdir(this.#options.storage.layout.session(record.id), { recursive: true });
       const store = await this.storeOf(tenantId, record);
       const logged = occasion.moment === "other" || known.newest === null ? await this.#newestLogged(session) : undefined;
       const previous = known.newest ?? (logged === undefined ? null : await store.read(logged));

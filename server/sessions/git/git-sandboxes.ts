@@ -14,6 +14,7 @@ import { removeTree } from "../../core/storage/remove-tree.ts";
 import { namesIn, nullIfAbsent } from "../../core/util/missing-files.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../workspace-of.ts";
+import { globalIgnoreRules } from "./global-ignore-rules.ts";
 import { existingMirror } from "./session-base.ts";
 
 /** Names of scratch folders, beside the workspace. Earlier versions have left those of clones and pushes. */
@@ -38,6 +39,8 @@ export interface GitPlace {
   readonly scratch: string;
   /** Absolute path of the mirror, whose `objects` are readable. Null if there is none, or if the launcher cannot mount it. */
   readonly mirror: string | null;
+  /** See `globalIgnoreRules`. */
+  readonly ignoreRules?: string;
   /** False if programs have the gateway's rights. */
   readonly isIsolated: boolean;
 }
@@ -47,6 +50,7 @@ type GitSession = Pick<SessionRecord, "id" | "agentType" | "source" | "repositor
 /** Folders and rules of a sandbox. */
 interface Plan extends Pick<GitPlace, "workspace" | "mirror"> {
   readonly isolation: Isolation | undefined;
+  readonly ignoreRules: string;
   /** A clone replaces the folder of the workspace. */
   readonly inode: number | undefined;
 }
@@ -132,11 +136,13 @@ export class GitSandboxes {
     const rules = policy.isolationOf(session.agentType);
     const isolation = rules !== undefined && session.inPlaceFolder !== null ? { ...rules, inPlace: { supportFolder: own } } : rules;
     const mirror = rules === undefined || mountsOtherFolders(rules.launcher) ? await existingMirror(layout, tenantId, session) : null;
-    return { workspace, mirror, isolation, inode: (await stat(workspace).catch(nullIfAbsent))?.ino };
+    const ignoreRules = await globalIgnoreRules(session);
+    return { workspace, mirror, isolation, ignoreRules, inode: (await stat(workspace).catch(nullIfAbsent))?.ino };
   }
 
-  async #open(sessionId: string, { workspace, mirror, isolation }: Plan, given: Pick<AgentProvisions, "gitProxy">): Promise<GitPlace> {
+  async #open(sessionId: string, plan: Plan, given: Pick<AgentProvisions, "gitProxy">): Promise<GitPlace> {
     const { layout, log } = this.#options;
+    const { workspace, mirror, isolation, ignoreRules } = plan;
     const scratch = resolve(layout.session(sessionId), `git-${randomUUID()}`);
     const mounts = mirror === null ? [] : [{ source: join(mirror, "objects"), target: join(mirror, "objects"), isWritable: false }];
     const sandbox = createSandbox({
@@ -152,7 +158,7 @@ export class GitSandboxes {
       this.#used.delete(scratch);
       throw error;
     });
-    return { sandbox, workspace, scratch, mirror, isIsolated: isolation !== undefined };
+    return { sandbox, workspace, scratch, mirror, ignoreRules, isIsolated: isolation !== undefined };
   }
 
   async #close(place: GitPlace): Promise<void> {

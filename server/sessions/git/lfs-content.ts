@@ -3,21 +3,20 @@ import { createWriteStream, existsSync } from "node:fs";
 import { mkdir, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
-import { SCALARS } from "../../../generated/gateway/scalars.ts";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { isHash } from "../../core/storage/content-hash.ts";
 import { namesIn } from "../../core/util/missing-files.ts";
 import { openContent } from "../../files/workspace/version-blobs.ts";
 import { copyToWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import type { CheckpointStore } from "./checkpoint-store.ts";
-import type { Git } from "./git.ts";
+import { type CheckpointStore, STORED_LFS_CONTENT } from "./checkpoint-store.ts";
+import { type Git, GitError } from "./git.ts";
 
-/** Folder of a store with the content of LFS pointers that the mirror lacked, by hash. */
-const STORED_CONTENT = "objects/lfs";
 const CONTENT = ".git/lfs/objects";
 const MAX_POINTER_BYTES = 1024;
 /** A pointer in the output of `cat-file --batch`. */
 const POINTER = /^[0-9a-f]{40} blob \d+\nversion https:\/\/git-lfs\.github\.com\/spec\/v1\n(?:ext-.*\n)*oid sha256:([0-9a-f]{64})$/gm;
 
-/** Copies the content of the LFS pointers among some objects of a workspace to its store. */
+/** Copies the content of the LFS pointers among some objects of a workspace to its store. @throws GitError if it is too large */
 export async function storeLfsContent(
   git: Git,
   workspace: string,
@@ -26,20 +25,31 @@ export async function storeLfsContent(
   signal: AbortSignal,
 ): Promise<void> {
   if ((await statWorkspaceEntry(workspace, CONTENT)) === null) return;
-  for (const hash of await pointersAmong(git, objects, signal)) {
-    signal.throwIfAborted();
-    const target = join(store.path, STORED_CONTENT, hash);
-    if (!existsSync(target)) await copyVerified(workspace, contentPath(hash), target, hash);
+  const targetOf = (hash: string) => join(store.path, STORED_LFS_CONTENT, hash);
+  const hashes = [...(await pointersAmong(git, objects, signal))].filter((hash) => !existsSync(targetOf(hash)));
+  let bytes = 0;
+  for (const hash of hashes) bytes += (await statWorkspaceEntry(workspace, contentPath(hash)))?.size ?? 0;
+  if (bytes > LIMITS.checkpointBytes) {
+    throw new GitError(`The new content in Git LFS has ${bytes} bytes. The maximum for a checkpoint is ${LIMITS.checkpointBytes}.`);
   }
+  for (const hash of hashes) {
+    signal.throwIfAborted();
+    await copyVerified(workspace, contentPath(hash), targetOf(hash), hash);
+  }
+}
+
+/** Lists the hashes of the LFS content in the folder of a store. */
+export async function storedLfsHashes(storePath: string): Promise<string[]> {
+  return (await namesIn(join(storePath, STORED_LFS_CONTENT))).filter((name) => isHash(name)).sort();
 }
 
 /** Gives a workspace the LFS content of its store. Returns false if that has none. */
 export async function restoreLfsContent(workspace: string, store: CheckpointStore, signal: AbortSignal): Promise<boolean> {
-  const hashes = (await namesIn(join(store.path, STORED_CONTENT))).filter((name) => new RegExp(SCALARS.ContentHash.pattern).test(name));
+  const hashes = await storedLfsHashes(store.path);
   for (const hash of hashes) {
     signal.throwIfAborted();
     if ((await statWorkspaceEntry(workspace, contentPath(hash))) !== null) continue;
-    await copyToWorkspace(workspace, contentPath(hash), join(store.path, STORED_CONTENT, hash));
+    await copyToWorkspace(workspace, contentPath(hash), join(store.path, STORED_LFS_CONTENT, hash));
   }
   return hashes.length > 0;
 }

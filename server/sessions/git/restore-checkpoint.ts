@@ -1,9 +1,10 @@
 import { join } from "node:path";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { withFolder } from "../../files/workspace/workspace-path.ts";
-import { type Checkpoint, EMPTY_TREE } from "./checkpoint.ts";
+import { absentPaths, type Checkpoint, EMPTY_TREE } from "./checkpoint.ts";
 import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
+import { replaceRepository } from "./damaged-repository.ts";
 import { configVariables, expectSuccess, Git, GitError, NO_HOOKS } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { restoreLfsContent } from "./lfs-content.ts";
@@ -47,22 +48,25 @@ const CLEANING_ROUNDS = 10;
 const COMMITTER = { GIT_COMMITTER_NAME: "Diminuendo", GIT_COMMITTER_EMAIL: "diminuendo@localhost" };
 
 /** See `Checkpoints.restore`. */
-export async function restoreCheckpoint(restore: Restore): Promise<boolean> {
-  const { place, store, checkpoint, isInPlace, signal } = restore;
-  const hadConfig = (await statWorkspaceEntry(place.workspace, ".git/config"))?.isFile() === true;
+export async function restoreCheckpoint(restore: Restore): Promise<string | null> {
+  const { place, isInPlace, signal } = restore;
+  // A clone keeps the path of a mirror that is missing at present.
+  if (!isInPlace && place.mirror === null && (await statWorkspaceEntry(place.workspace, ALTERNATES)) !== null) await expectStored(restore);
   try {
     await attempt(restore);
-    return !hadConfig;
+    return null;
   } catch (error) {
     if (isInPlace || !(error instanceof GitError)) throw error;
+    await expectStored(restore);
     const { exitCode } = await repositoryOf(place).run(["fsck", "--connectivity-only", "--no-dangling"], { signal });
     if (exitCode === 0) throw error;
   }
-  // If the fault lies with the store or the mirror, the workspace has the only copy of its branches.
+  return replaceRepository(place.workspace, () => attempt(restore));
+}
+
+/** @throws GitError if the store or its mirror lacks a part of the checkpoint */
+async function expectStored({ store, checkpoint, signal }: Restore): Promise<void> {
   expectSuccess(await store.git.run(["rev-list", "--objects", "--quiet", checkpoint.id], { signal }), "The checkpoint is incomplete.");
-  await removeTreeInside(place.workspace, ".git");
-  await attempt(restore);
-  return true;
 }
 
 async function attempt(restore: Restore): Promise<void> {
@@ -118,10 +122,15 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
   const readTree = () => git.bytes(["read-tree", "--reset", checkpoint.tree], { signal });
   await readTree().catch(async (error: unknown) => {
     if (isInPlace || !(error instanceof GitError)) throw error;
+    // The index is at fault only if the tree can be read without it.
+    await git.bytes(["read-tree", "--dry-run", checkpoint.tree], {
+      environment: { GIT_INDEX_FILE: join(scratch, OWN_GIT, "none") },
+      signal,
+    });
     await removeTreeInside(workspace, ".git/index");
     await readTree();
   });
-  const kept = new Set([...checkpoint.skipped.map(({ path }) => path), ...(restore.kept ?? [])].map(toBytes));
+  const kept = new Set([...absentPaths(checkpoint.skipped), ...(restore.kept ?? [])].map(toBytes));
   await updateIndex(git, ["--force-remove", "--stdin"], [...kept], signal);
   await git.bytes(["update-index", "-q", "--ignore-submodules", "--ignore-missing", "--refresh"], { signal });
   await git.bytes(["-c", "checkout.workers=2", "checkout-index", "--all", "--force", "--index"], { signal });

@@ -2,6 +2,7 @@ import { lutimes } from "node:fs/promises";
 import { deflateSync } from "node:zlib";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { readInside, withEntry } from "../../files/workspace/workspace-path.ts";
+import { changedSubmodules } from "./changed-submodules.ts";
 import { type Checkpoint, encodeCheckpoint, OBJECT_ID } from "./checkpoint.ts";
 import { expectSuccess, type Git, GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
@@ -46,6 +47,7 @@ export async function snapshot(place: GitPlace, git: Git, signal: AbortSignal): 
   await updateIndex(git, ["--add", "--remove", "--replace", "--stdin"], stored, signal);
   const isClean = deleted.length + stored.length === 0 && !hasConflicts;
   const tree = isClean ? index : objectId(await git.text(["write-tree", "--missing-ok"], { signal }));
+  for (const path of await changedSubmodules(git, workspace, signal)) skipped.push({ path, reason: "submodule" });
   const intended = pathsOf(/A/).map(toText);
   const { checkpoint, objects } = encodeCheckpoint({ tree, index, head, branch, skipped, intended, ...unfinished });
   await all(

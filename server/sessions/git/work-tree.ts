@@ -27,13 +27,14 @@ const CONFIG = `[core]
  * Returns git on the files and objects of a workspace, with a git directory of its own. The workspace's configuration and hooks do not
  * count, and new objects go to the scratch folder. Only use commands that do not run git in nested repositories, as `add` and `status` do.
  */
-export async function openWorkTree({ sandbox, workspace, scratch }: GitPlace): Promise<Git> {
-  const copied = async (path: string) => (await readInside(workspace, `.git/${path}`, MAX_COPIED_BYTES).catch(nullIfOutside)) ?? "";
+export async function openWorkTree({ sandbox, workspace, scratch, ignoreRules = "" }: GitPlace): Promise<Git> {
+  const copied = async (path: string) =>
+    (await readInside(workspace, `.git/${path}`, MAX_COPIED_BYTES).catch(nullIfOutside)) ?? Buffer.alloc(0);
   const files = {
     HEAD: "ref: refs/heads/none\n",
     config: CONFIG + (await largeFileSettings(workspace)),
     "objects/info/alternates": `${join(workspace, ".git/objects")}\n`,
-    "info/exclude": await copied("info/exclude"),
+    "info/exclude": Buffer.concat([Buffer.from(ignoreRules), await copied("info/exclude")]),
     shallow: await copied("shallow"),
   };
   await Promise.all([

@@ -4,7 +4,7 @@ import { readRules } from "../../files/workspace/ignored-folders.ts";
 import { presentFile } from "../../files/workspace/present-files.ts";
 import { openVersion } from "../../files/workspace/version-blobs.ts";
 import { listFolder, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import type { Checkpoint } from "../git/checkpoints.ts";
+import type { Checkpoint } from "../git/checkpoint.ts";
 import type { Git } from "../git/git.ts";
 
 interface TreeEntry {
@@ -30,10 +30,12 @@ export class CheckpointScope {
   readonly #present: Tree | null;
   /** Skipped paths and submodules. */
   readonly #foreign: ReadonlySet<string>;
+  readonly #globalRules: Ignore;
   /** Cached rules by the path of their file. */
   readonly #rules = new Map<string, Promise<Ignore | null>>();
 
-  private constructor(git: Git, workspace: string, target: Tree, present: Tree | null, skipped: readonly string[]) {
+  private constructor(git: Git, workspace: string, target: Tree, present: Tree | null, skipped: readonly string[], globalRules: string) {
+    this.#globalRules = parseRules(globalRules);
     this.#git = git;
     this.#workspace = workspace;
     this.#target = target;
@@ -45,11 +47,18 @@ export class CheckpointScope {
   /**
    * @param git git on the store of both checkpoints
    * @param present state of the workspace now; null if it is unknown
+   * @param globalRules see `globalIgnoreRules`
    */
-  static async read(git: Git, workspace: string, target: Checkpoint, present: Checkpoint | null): Promise<CheckpointScope> {
+  static async read(
+    git: Git,
+    workspace: string,
+    target: Checkpoint,
+    present: Checkpoint | null,
+    globalRules: string,
+  ): Promise<CheckpointScope> {
     const [before, now] = await Promise.all([readTree(git, target.tree), present && readTree(git, present.tree)]);
     const skipped = [...target.skipped, ...(present?.skipped ?? [])].map(({ path }) => path);
-    return new CheckpointScope(git, workspace, before, now, skipped);
+    return new CheckpointScope(git, workspace, before, now, skipped, globalRules);
   }
 
   /** Whether restoring the checkpoint gives a file its earlier state. */
@@ -119,13 +128,13 @@ export class CheckpointScope {
   /** Whether the checkpoint leaves out an entry whose folders it does not leave out. */
   async #excludes(names: readonly string[], isFolder: boolean): Promise<boolean> {
     if (names.at(-1) === ".git" || this.#foreign.has(names.join("/"))) return true;
-    // As in git, the rules of the nearest folder with a matching pattern apply, and last those of the repository.
+    // As in git, the rules of the nearest folder with a matching pattern apply, then those of the repository, and last the global ones.
     for (let depth = names.length - 1; depth >= -1; depth--) {
       const rules = await this.#rulesIn(depth < 0 ? ".git/info/exclude" : [...names.slice(0, depth), RULES_FILE].join("/"));
       const result = rules?.test(names.slice(Math.max(depth, 0)).join("/") + (isFolder ? "/" : ""));
       if (result?.ignored || result?.unignored) return result.ignored;
     }
-    return false;
+    return this.#globalRules.test(names.join("/") + (isFolder ? "/" : "")).ignored;
   }
 
   #rulesIn(path: string): Promise<Ignore | null> {
@@ -134,7 +143,7 @@ export class CheckpointScope {
       // A file in neither checkpoint is ignored itself, and stays.
       const stored = entry && entry.mode !== SUBMODULE ? this.#git.bytes(["cat-file", "blob", entry.id]) : undefined;
       const text = await (stored ?? (this.#present?.has(path) ? null : readRules(this.#workspace, path)));
-      return text === null ? null : ignore({ ignorecase: false, allowRelativePaths: true }).add(text.toString());
+      return text === null ? null : parseRules(text.toString());
     };
     const rules = this.#rules.get(path) ?? read();
     this.#rules.set(path, rules);
@@ -149,6 +158,10 @@ export class CheckpointScope {
     for await (const piece of file.pieces()) hash.update(piece);
     return { mode: GIT_MODES[file.mode], id: hash.digest("hex") };
   }
+}
+
+function parseRules(text: string): Ignore {
+  return ignore({ ignorecase: false, allowRelativePaths: true }).add(text);
 }
 
 function isSame(one: TreeEntry | undefined, other: TreeEntry | undefined): boolean {

@@ -84,7 +84,11 @@ export class RepositoryRewinder {
       }
     };
     const failure = await attempt("The conversation and the file versions were rewound, but the repository was not.", async () => {
-      if (checkpoint !== undefined) await checkpoints.restore(tenantId, record, checkpoint, undefined, kept);
+      const damaged = checkpoint === undefined ? null : await checkpoints.restore(tenantId, record, checkpoint, undefined, kept);
+      if (damaged !== null) {
+        const message = `The repository was damaged, so the checkpoint was restored in a new one. Other branches and the stash are in ${damaged}.`;
+        session.append([{ type: "checkpoint.failed", message }]);
+      }
       if (removes) await removeTreeInside(workspaceOf(storage.layout, record), ".git");
     });
     // Otherwise the next turn reports what git has written as its own changes.

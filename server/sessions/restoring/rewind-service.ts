@@ -8,6 +8,7 @@ import type { Storage } from "../../core/storage/storage.ts";
 import type { CopyRemover } from "../agent/copy-remover.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
+import { globalIgnoreRules } from "../git/global-ignore-rules.ts";
 import { baseOf } from "../git/session-base.ts";
 import type { Query } from "../history/history.ts";
 import { upToDateQuery } from "../history/session-query.ts";
@@ -92,7 +93,13 @@ export class RewindService {
     const workspace = workspaceOf(layout, session.record);
     const scope =
       typeof repository?.target === "object"
-        ? await CheckpointScope.read(repository.store.git, workspace, repository.target, repository.present)
+        ? await CheckpointScope.read(
+            repository.store.git,
+            workspace,
+            repository.target,
+            repository.present,
+            await globalIgnoreRules(session.record),
+          )
         : null;
     await scope?.keepOlderFiles(start.ts - CLOCK_LAG_MS, restored);
     return { workspace, files, repository, scope, unversioned: await countUnversionedChanges(query) };

@@ -47,6 +47,7 @@ export function sessionEntries(sessionId: string) {
     events: `${folder}events.jsonl`,
     baseline: `${folder}baseline`,
     checkpoints: `${folder}checkpoints.pack`,
+    lfs: `${folder}lfs/`,
     versions: `${folder}versions/`,
     workspace: `${folder}workspace/`,
   };

@@ -19,7 +19,9 @@ import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { BaselinePack } from "../../../files/workspace/baseline-pack.ts";
 import { readPlacedSkills } from "../../../files/workspace/placed-skills.ts";
 import { statWorkspaceEntry } from "../../../files/workspace/workspace.ts";
-import { ALTERNATES } from "../../../sessions/git/checkpoint-store.ts";
+import { ALTERNATES, STORED_LFS_CONTENT } from "../../../sessions/git/checkpoint-store.ts";
+import { storedLfsHashes } from "../../../sessions/git/lfs-content.ts";
+import { LARGE_FILES_MARK } from "../../../sessions/git/work-tree.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import { type ReadTurn, trackTurn } from "../../../sessions/state/open-turn.ts";
 import { workspaceOf } from "../../../sessions/workspace-of.ts";
@@ -47,8 +49,8 @@ export interface SessionExportOptions {
 }
 
 const NOT_CLONED = "The session was exported before its repository was cloned.";
-/** The file by which a clone ignores attachments and copied files, and its folder. */
-const IGNORE_RULES: ReadonlySet<string> = new Set([".git/info", ".git/info/exclude"]);
+/** The files by which a clone ignores attachments and copied files and uses Git LFS, and their folders. */
+const CLONE_SETTINGS: ReadonlySet<string> = new Set([".git/info", ".git/info/exclude", ".git/lfs", LARGE_FILES_MARK]);
 /** Number of events that are read at once. Each may have `eventBytes`. */
 const PAGE_EVENTS = 256;
 /** Events as lines. SQLite joins them, because decoding and encoding each one takes a third of the time of an export. */
@@ -74,6 +76,9 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   // The gateway places them again when the agent starts.
   const skills = existsSync(layout.placedSkills(id)) ? await readPlacedSkills(layout, id) : [];
   if (packed !== undefined) add(names.checkpoints, readFilePieces(packed.path));
+  for (const hash of packed === undefined ? [] : await storedLfsHashes(layout.checkpoints(id))) {
+    add(names.lfs + hash, readFilePieces(join(layout.checkpoints(id), STORED_LFS_CONTENT, hash)));
+  }
   const placed = new Set(skills.map(({ folder }) => folder));
   const isRestored = packed?.described.current !== undefined;
   const links: ArchivedLink[] = [];
@@ -83,7 +88,7 @@ export async function exportSession(record: SessionRecord, options: SessionExpor
   if (isReplaced && packed.otherRefs.length > 0) {
     tally.warn({ entry: names.checkpoints }, `Only the branch that is checked out is exported, and not: ${packed.otherRefs.join(", ")}.`);
   }
-  const isSkipped = (path: string) => placed.has(path) || (isReplaced && path.startsWith(".git/") && !IGNORE_RULES.has(path));
+  const isSkipped = (path: string) => placed.has(path) || (isReplaced && path.startsWith(".git/") && !CLONE_SETTINGS.has(path));
   const empty = existsSync(workspace)
     ? visitWorkspace(
         workspace,

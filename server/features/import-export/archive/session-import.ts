@@ -8,6 +8,7 @@ import { isHash } from "../../../core/storage/content-hash.ts";
 import { BaselinePack } from "../../../files/workspace/baseline-pack.ts";
 import { modeField } from "../../../files/workspace/file-mode.ts";
 import { normalizePath } from "../../../files/workspace/workspace-path.ts";
+import { STORED_LFS_CONTENT } from "../../../sessions/git/checkpoint-store.ts";
 import { newRecord, type SessionRecord } from "../../../sessions/session-record.ts";
 import { SYSTEM_USER } from "../../../sessions/state/session-state.ts";
 import type { Location } from "../tally.ts";
@@ -174,15 +175,16 @@ class SessionImport {
 
   async #extract(id: string, name: string, hasPack: boolean): Promise<void> {
     const { staging } = this.#context;
-    const { session, events, baseline, versions, workspace } = this.#names;
+    const { session, events, baseline, versions, lfs, workspace } = this.#names;
     if (name === session || name === events) return;
     checkPath(name);
     if (name.startsWith(workspace)) return this.#extractWorkspaceFile(id, name, name.slice(workspace.length));
     if (hasPack && name === this.#names.checkpoints) return this.#entries.extract(name, waitingPack(staging, id));
     if (name === baseline) return this.#entries.extract(name, join(staging.baseline(id), "content"));
-    const hash = name.slice(versions.length);
-    if (!name.startsWith(versions) || !isHash(hash)) throw new TransferError("A session has no entry with this name.");
-    return this.#entries.extract(name, staging.blob(id, hash), hash);
+    const hash = name.slice(name.lastIndexOf("/") + 1);
+    if (isHash(hash) && name === versions + hash) return this.#entries.extract(name, staging.blob(id, hash), hash);
+    if (!(isHash(hash) && hasPack && name === lfs + hash)) throw new TransferError("A session has no entry with this name.");
+    return this.#entries.extract(name, join(staging.checkpoints(id), STORED_LFS_CONTENT, hash), hash);
   }
 
   async #extractWorkspaceFile(id: string, entry: string, path: string): Promise<void> {
