@@ -1,11 +1,14 @@
 import { execFileSync } from "node:child_process";
-import { randomUUID } from "node:crypto";
-import { readdir, readFile } from "node:fs/promises";
+import { createHash, randomUUID } from "node:crypto";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Repository, Session } from "../../../generated/gateway/types.ts";
-import { encodeCheckpoint } from "../../sessions/git/checkpoint.ts";
+import { EMPTY_TREE, encodeCheckpoint } from "../../sessions/git/checkpoint.ts";
+import { STORED_LFS_CONTENT } from "../../sessions/git/checkpoint-store.ts";
+import { sh } from "../../sessions/restoring/testing/git-work.ts";
 import { createRepository, GitServer, git, runShell, shellAgents } from "../../test/fixtures/git-repository.ts";
+import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { archiveOf, type Entries, entriesOf, lines, sessionOf } from "./testing/archives.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
@@ -30,35 +33,38 @@ test("a session moves with its repository, and its next turn has the remote, the
   const setupCommand = "mkdir -p .cache && echo done >> .cache/setup";
   const { id: repositoryId } = await here.ada.call("POST", "repositories", { kind: "folder", location, setupCommand });
   const { id } = await here.ada.call("POST", "sessions", { agentType: "shell", source: { repositoryId } });
-  await here.shell(
+  const state = await here.shell(
     id,
     `echo stashed > a.txt; git stash -q; ln -s a.txt link; git add link; git commit -qm Link; echo staged > a.txt; git add a.txt
-     echo changed > a.txt; echo 'echo runs' > run.sh; chmod +x run.sh; mkdir -p .git/info; echo .env >> .git/info/exclude; echo own > .env`,
+     echo changed > a.txt; echo 'echo runs' > run.sh; chmod +x run.sh; mkdir -p .git/info; echo .env >> .git/info/exclude; echo own > .env
+     ${STATE}`,
   );
-  const state = await here.shell(id, STATE);
   expect(state).toMatch(/^MM a.txt\n\?\? run.sh\n.*\na.txt\nruns\nown$/s);
+  const hash = createHash("sha256").update("large").digest("hex");
+  const lfs = join(here.gateway.dataDir, "sessions", id, "checkpoints", STORED_LFS_CONTENT);
+  await mkdir(lfs);
+  await writeFile(join(lfs, hash), "large");
   const { archive, problems, report } = await here.ada.export();
   expect(problems).toEqual([expect.stringContaining("Only the branch that is checked out is exported, and not: stash.")]);
 
   const imported = await there.ada.import(archive);
   expect([imported.problems, countsOf(imported)]).toEqual([[], { sessions: "1 done", repositories: "1 done" }]);
   expect((await there.ada.export()).report?.contentHash).toBe(report?.contentHash);
-  expect(await there.shell(id, STATE)).toBe(state);
-  expect(await there.shell(id, "cat .cache/setup; git fetch -q origin && git commit -qm More && git rev-list --count HEAD")).toBe(
-    "done\n3",
-  );
+  const more = `cat .cache/setup .git/lfs/objects/*/*/${hash}; git fetch -q origin && git commit -qm More && git rev-list --count HEAD`;
+  expect(await there.shell(id, `${STATE}; ${more}`)).toBe(`${state}\ndone\nlarge3`);
 
   const [copy = ""] = (await there.ada.import(archive, { copyExisting: true })).report?.sessionIds ?? [];
   const { source } = await there.ada.call<Session>("GET", `sessions/${copy}`);
   expect(source?.branch).toContain(copy.slice(0, 8));
-  expect(await there.shell(copy, "git branch --show-current")).toBe(source?.branch);
+  expect(await git(join(there.gateway.dataDir, "sessions", copy, "workspace"), "branch", "--show-current")).toBe(source?.branch);
 });
 
 test("a repository that an agent has created keeps its branches and its author, but no hooks", async () => {
-  const { ada, shell } = await started();
-  const { id } = await ada.call("POST", "sessions", { agentType: "shell" });
-  await shell(
-    id,
+  const gateway = await useGateway({ withTokens: true });
+  const ada = new TransferClient(gateway);
+  const { id } = await ada.call("POST", "sessions", { agentType: "echo" });
+  sh(
+    join(gateway.dataDir, "sessions", id, "workspace"),
     `git init -q -b main; git config user.name Ada; git config user.email ada@example.com; git config alias.run '!true'
      git commit -q --allow-empty -m One; git branch other; git pack-refs --all; mkdir -p .git/hooks; echo true > .git/hooks/pre-push`,
   );
@@ -66,9 +72,12 @@ test("a repository that an agent has created keeps its branches and its author, 
   expect(Object.keys(await entriesOf(archive)).filter((name) => name.includes("/hooks/"))).toEqual([]);
   const { report, problems } = await ada.import(archive, { copyExisting: true });
   expect(problems).toEqual([]);
-  expect(await shell(report?.sessionIds[0] ?? "", "git branch; git config user.name; git config alias.run; true")).toBe(
-    "* main\n  other\nAda",
-  );
+  expect(
+    sh(
+      join(gateway.dataDir, "sessions", report?.sessionIds[0] ?? "", "workspace"),
+      "git branch; git config user.name; git config alias.run || true",
+    ),
+  ).toBe("* main\n  other\nAda\n");
 });
 
 test("an archive chooses no credential, forbidden folder, branch or program", async () => {
@@ -96,22 +105,30 @@ test("an archive chooses no credential, forbidden folder, branch or program", as
 });
 
 test("a damaged pack, or one that describes too many bytes, costs only the repository", async () => {
-  const { gateway, ada } = await started(true);
+  const gateway = await useGateway({ withTokens: true });
+  const ada = new TransferClient(gateway);
   const cwd = await createRepository({ large: Buffer.alloc(8 * 1024 * 1024) });
   const pipe = (input: string, ...args: string[]) => execFileSync("git", args, { cwd, input });
   const blob = await git(cwd, "rev-parse", "HEAD:large");
   const tree = String(pipe(Array.from({ length: 300 }, (_, name) => `100644 blob ${blob}\t${name}\n`).join(""), "mktree")).trim();
-  const { checkpoint, objects } = encodeCheckpoint({ tree, index: tree, head: null, branch: "main", skipped: [], intended: [] });
-  for (const { bytes } of objects) pipe(String(bytes.subarray(bytes.indexOf(0) + 1)), "hash-object", "-w", "-t", "commit", "--stdin");
-  const current = checkpoint.id;
-  const packs = [Buffer.from("PACK"), pipe(`${current}\n`, "pack-objects", "--revs", "--stdout", "--quiet")];
-  for (const [index, pack] of packs.entries()) {
+  const [large = "", empty = ""] = [tree, EMPTY_TREE].map((index) => {
+    const { checkpoint, objects } = encodeCheckpoint({ tree: EMPTY_TREE, index, head: null, branch: "main", skipped: [], intended: [] });
+    for (const { bytes } of objects) pipe(String(bytes.subarray(bytes.indexOf(0) + 1)), "hash-object", "-w", "-t", "commit", "--stdin");
+    return checkpoint.id;
+  });
+  const whole = pipe(`${large}\n${empty}\n`, "pack-objects", "--revs", "--stdout", "--quiet");
+  for (const [pack, current, problem] of [
+    [Buffer.from("PACK"), empty, /but not its repository/],
+    [whole, large, /exceeds the maximum/],
+    [whole, undefined, /are left out: 1/],
+  ] as const) {
     const id = randomUUID();
-    const entries = described(sessionOf(id, "One"), id, { checkpoints: { ids: [current], current } });
+    const entries = described(sessionOf(id, "One"), id, { checkpoints: { ids: [empty, large], current } });
     const { problems } = await ada.import(
       await archiveOf({ ...entries, [`sessions/${id}/checkpoints.pack`]: pack, [`sessions/${id}/workspace/a.txt`]: "a" }),
     );
-    expect(problems).toEqual([expect.stringMatching(index === 0 ? /but not its repository/ : /exceeds the maximum/)]);
+    expect(problems).toEqual([expect.stringMatching(problem)]);
     expect(await readdir(join(gateway.dataDir, "sessions", id, "workspace"))).toEqual(["a.txt"]);
+    expect(await git(join(gateway.dataDir, "sessions", id, "checkpoints"), "for-each-ref")).not.toContain(large);
   }
 });

@@ -25,20 +25,20 @@ async function started(files: Record<string, string>) {
 
 test("a fork has HEAD, index, modes, links and ignored files as of its event, on its own branch", async () => {
   const { gateway, original, fork, lastSeq } = await started({ "a.txt": "a\n", "gone.txt": "gone\n" });
-  await original.shell(
+  const state = await original.shell(
     `ln -s a.txt link; git add link; git commit -qm Link; echo staged > a.txt; git add a.txt; echo changed > a.txt; rm gone.txt
-     echo 'echo runs' > run.sh; chmod +x run.sh; mkdir -p .git/info; echo .env >> .git/info/exclude; echo own > .env`,
+     echo 'echo runs' > run.sh; chmod +x run.sh; mkdir -p .git/info; echo .env >> .git/info/exclude; echo own > .env
+     ${STATE}`,
   );
-  const [state, seq] = [await original.shell(STATE), lastSeq()];
+  const seq = lastSeq();
   expect(state).toMatch(/^MM a.txt\n D gone.txt\n\?\? run.sh\n.*\na.txt\nruns\nown$/s);
   await original.shell("git add -A; git commit -qm Later; echo later > .env");
   const first = await fork({ seq });
   const second = await fork({ seq }, first.id);
   await gateway.request("DELETE", `/api/v1/sessions/${original.id}`);
   for (const { shell, source, id } of [first, second]) {
-    expect(await shell(STATE)).toBe(state);
     expect(source?.branch).toContain(id.slice(0, 8));
-    expect(await shell("git branch --show-current; git rev-list --count origin/main")).toBe(`${source?.branch}\n1`);
+    expect(await shell(`${STATE}; git branch --show-current; git rev-list --count origin/main`)).toBe(`${state}\n${source?.branch}\n1`);
   }
 });
 

@@ -37,38 +37,46 @@ async function repository(script: string) {
   };
 }
 
-test.for([
+const CHANGES = [
   ["a commit on another branch", "git checkout -qb other; echo x > x; git add -A; git commit -qm x"],
   ["files that become folders and links", "rm -r a d; mkdir a; echo x > a/x; ln -s a d; chmod -x run"],
   ["new rules that hide new files", "mkdir n; echo hidden > n/.gitignore; echo x > n/hidden; echo y >> .gitignore; echo y > y"],
   ["an ignored file that is committed", "git add -f .env; echo > .gitignore; git commit -qam secret"],
   ["a conflict", "git commit -qam one; git checkout -qb b HEAD~; echo c > a; git commit -qam two; git merge main || true"],
-  ["a removed repository", "rm -rf .git"],
   ["a damaged repository", "for f in .git/index .git/config .git/HEAD; do echo junk > $f; done; touch .git/index.lock"],
-  ["overwritten objects", "chmod -R u+w .git; for f in .git/objects/??/*; do echo junk > $f; done"],
-])("a restore undoes %s", async ([, change]) => {
+  ["overwritten objects", "chmod -R u+w .git; for f in $(find .git/objects -type f ! -path '*/info/*'); do echo junk > $f; done"],
+  ["a removed repository", "rm -rf .git"],
+];
+
+test("a restore undoes each change of files, index, HEAD and repository", async () => {
   const { sh, take, restore, store } = await repository(`${FIRST}; echo staged > a; git add a; echo working > a; rm d/b; echo secret > .env
     echo x > run; chmod +x run; ln -s missing link; echo x > "$(printf -- '-\\377 :(x)\\n*')"; echo i > intended; git add -N intended`);
   const before = sh(STATE);
   const checkpoint = await take();
   expect(sh(STATE)).toBe(before);
   expect(await store.read(checkpoint.id)).toEqual(checkpoint);
-  sh(`mkdir -p d; ${change}`);
-  await restore(checkpoint);
-  expect(sh(STATE)).toBe(before);
-  expect(sh("ls .git")).not.toContain("MERGE_HEAD");
-  expect((await take(checkpoint)).id).toBe(checkpoint.id);
+  for (const [name, change] of CHANGES) {
+    sh(`mkdir -p d; ${change}`);
+    await restore(checkpoint);
+    expect(sh(`${STATE}; ls .git | grep MERGE_HEAD || true`), name).toBe(before);
+    expect((await take(checkpoint)).id, name).toBe(checkpoint.id);
+  }
 });
 
 test.for([
   ["a branch without commits", "git init -qb main; echo x > x"],
   ["a detached HEAD", `${FIRST}; git checkout -q --detach`],
+  [
+    "a folder in the place of a file with a conflict",
+    `${FIRST}; echo 1 > a; git commit -qam one; git branch other; echo 2 > a; git commit -qa --amend -m two
+     git merge other || true; rm a; mkdir a; echo inner > a/inner`,
+  ],
   ["a split index", `${FIRST}; git update-index --split-index; echo x > x; git add x`],
 ])("a checkpoint holds %s", async ([, script = ""]) => {
   const { sh, take, restore } = await repository(script);
   const before = sh(STATE);
   const checkpoint = await take();
-  sh("git checkout -qB main; echo y > y; git add -A; git commit -qm later");
+  sh("git add -A; git checkout -qB main; echo y > y; git add -A; git commit -qm later");
   await restore(checkpoint);
   expect(sh(STATE)).toBe(before);
 });
@@ -93,10 +101,11 @@ test.for([
 test("what a killed git has left in the store fails no checkpoint, and is removed", async () => {
   const { sh, take, store } = await repository(FIRST);
   const { id } = await take();
-  sh(`cd ../store; mv refs/checkpoints/${id} refs/checkpoints/${id}.lock; touch objects/pack/tmp_pack_a`);
+  sh(`cd ../store; mv refs/checkpoints/${id} refs/checkpoints/${id}.lock; touch objects/pack/tmp_pack_a
+    mkdir objects/lfs; touch objects/lfs/${"0".repeat(64)}-tmp`);
   expect(await store.read((await take()).id)).not.toBeNull();
   await store.compact(new AbortController().signal);
-  expect(sh("ls ../store/objects/pack")).not.toContain("tmp");
+  expect(sh("ls -R ../store/objects")).not.toContain("tmp");
 });
 
 test.for(["a\0b", "../../x", "/x", "", "x".repeat(300)])("a checkpoint from an archive cannot have the branch %j", (branch) => {
@@ -108,11 +117,12 @@ test("nested repositories and huge files are skipped and kept, and no program of
   const plant = `git config filter.x.clean 'touch ~/ran; cat'; git config core.fsmonitor 'touch ~/ran'; echo '* filter=x' > .gitattributes
     for hook in reference-transaction post-index-change; do printf '#!/bin/sh\\ntouch ~/ran' > .git/hooks/$hook; chmod +x .git/hooks/$hook; done`;
   const { root, sh, take, restore } = await repository(`${FIRST}; git init -q empty; truncate -s 101M huge; mkdir sub; (cd sub; ${FIRST})
-    git add sub; (cd sub; ${plant}; echo changed > a); ${plant}; echo changed > a`);
+    git add sub; touch .gitmodules; (cd sub; ${plant}; echo changed > a); ${plant}; echo changed > a`);
   const checkpoint = await take();
   expect(checkpoint.skipped).toEqual([
     { path: "empty", reason: "repository" },
     { path: "huge", reason: "size" },
+    { path: "sub", reason: "submodule" },
   ]);
   sh("echo small > huge; echo again > a");
   await restore(checkpoint);
@@ -127,6 +137,36 @@ test("a repository that lacks an object, or borrows from another one, gets no ch
   sh("echo ../../../other > .git/objects/info/alternates");
   await expect(take()).rejects.toThrow("borrows objects");
   expect(await store.git.text(["for-each-ref"])).toBe("");
+});
+
+test("a damaged repository is set aside with its branches, and is put back if a new one does not help", async () => {
+  const { sh, take, restore } = await repository(`${FIRST}; git branch other`);
+  const checkpoint = await take();
+  sh("echo [ > .git/config");
+  const before = sh("ls .git; cat .git/config .git/refs/heads/other");
+  await expect(restore({ ...checkpoint, branch: "no name" })).rejects.toThrow("no name");
+  expect(sh("ls .git; cat .git/config .git/refs/heads/other")).toBe(before);
+  expect(sh(`cat ${await restore(checkpoint)}/refs/heads/other`)).toBe(sh("git rev-parse HEAD"));
+});
+
+test("a submodule is reported while it has uncommitted changes, also in its own submodules", async () => {
+  const { sh, take } = await repository(`${FIRST}; mkdir 'é s'; cd 'é s'; ${FIRST}; mkdir in; (cd in; ${FIRST})
+    git submodule -q add ./in; git commit -qm in; cd ..; git submodule -q add './é s'; git submodule -q absorbgitdirs`);
+  for (const [change, isReported] of [
+    ["touch a .env", false],
+    ["echo x > new", true],
+    ["git add new", true],
+    ["git commit -qm new", false],
+    ["echo x >> in/a", true],
+  ] as const) {
+    sh(`cd 'é s'; ${change}`);
+    expect((await take()).skipped, change).toEqual(isReported ? [{ path: "é s", reason: "submodule" }] : []);
+  }
+});
+
+test("the folder of a deleted session is not created again", async () => {
+  const { root } = await repository("true");
+  await expect(CheckpointStore.open(join(root, "deleted/store"), null)).rejects.toThrow("ENOENT");
 });
 
 test("a damaged repository is not replaced if the store cannot supply the checkpoint", async () => {

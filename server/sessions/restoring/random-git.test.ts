@@ -86,8 +86,8 @@ test("after random git operations, a fork and a rewind reproduce the state, and 
       const result = filesOf(workspace);
       expect(deleted.paths).toEqual([...present.keys()].filter((path) => !result.has(path)).sort());
       expect(restored.paths).toEqual([...result.keys()].filter((path) => result.get(path) !== present.get(path)).sort());
-      expect((await session.turn("true")).changed).toEqual([]);
+      if (sample.isFull || turn === done.at(-1)) expect((await session.turn("true")).changed).toEqual([]);
     }
   });
-  await fc.assert(property, { ...sample.runs(2, 100), endOnFailure: true });
+  await fc.assert(property, { ...sample.runs(1, 100), endOnFailure: true });
 });

@@ -1,11 +1,7 @@
-import { existsSync, readdirSync } from "node:fs";
-import { realpath } from "node:fs/promises";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import Database from "better-sqlite3";
 import { expect, test } from "vitest";
 import { Layout } from "../../core/storage/layout.ts";
-import { Work } from "../../files/workspace/testing/work.ts";
-import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { FIRST_COMMIT, filesOf, GitWork, sh } from "./testing/git-work.ts";
 
 test("a rewind undoes commits and a new branch, keeps earlier edits, and ends with a checkpoint of the result", async () => {
@@ -54,15 +50,6 @@ test("ignored data stays when a turn has committed or moved it, and a folder tha
   expect(sh(session.workspace, "git status --porcelain; cat moved/results")).toBe("?? moved/\nresults\n");
 });
 
-test("a state in which a folder has replaced a file with a conflict is restored", async () => {
-  const session = await GitWork.begin();
-  await session.turn(`echo 1 > a; git commit -qam One; git branch other; echo 2 > a; git commit -qa --amend -m Two
-    git merge other || true; rm a; mkdir a; echo inner > a/inner`);
-  const before = filesOf(session.workspace);
-  expect(await session.rewind(await session.turn("git add -A; git commit -qm Merged; rm -r a"))).toHaveProperty("checkpoint");
-  expect([filesOf(session.workspace), sh(session.workspace, "git log -1 --format=%s")]).toEqual([before, "Two\n"]);
-});
-
 test("a rewind deletes the repository that a rewound turn has created", async () => {
   const session = await GitWork.begin("echo notes > notes");
   const first = await session.turn("echo more >> notes");
@@ -91,29 +78,4 @@ test("if the store lacks the checkpoint, the versions of files are restored", as
   sh(new Layout(work.gateway.dataDir).checkpoints(work.sessionId), `git update-ref -d refs/checkpoints/${checkpoint}`);
   expect(await session.rewind(turn)).not.toHaveProperty("checkpoint");
   expect(filesOf(workspace)).toEqual(before);
-});
-
-test("in a user's folder, a rewind deletes files and moves HEAD only if it is confirmed", async () => {
-  const project = await realpath(await temporaryFolder());
-  sh(project, FIRST_COMMIT);
-  const created = await Work.begin();
-  await created.gateway.close();
-  const { dataDir } = created.gateway;
-  const registry = new Database(new Layout(dataDir).registry(readdirSync(join(dataDir, "tenants"))[0] ?? ""));
-  registry.prepare("UPDATE sessions SET in_place_folder = ?").run(project);
-  registry.close();
-  const session = new GitWork(await created.restart(), project);
-  const { client, sessionId } = session.work;
-  const before = session.state();
-  for (const script of ["echo new > new", "git commit -qm Empty --allow-empty"]) {
-    const { turnId } = await session.turn(script);
-    const after = session.state();
-    expect(await client.request({ type: "rewind_session", sessionId, turnId }, "error")).toMatchObject({ code: "CONFLICT" });
-    expect(session.state()).toEqual(after);
-    await client.request({ type: "rewind_session", sessionId, turnId, confirm: true }, "ack");
-    expect(await client.next("session_rewound")).toHaveProperty("checkpoint");
-    expect(session.state()).toEqual(before);
-  }
-  expect(await session.rewind(await session.turn("echo changed > a"))).not.toHaveProperty("checkpoint");
-  expect(session.state()).toEqual(before);
 });

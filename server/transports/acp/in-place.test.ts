@@ -2,12 +2,13 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { methods } from "@agentclientprotocol/sdk";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { Session } from "../../../generated/gateway/types.ts";
 import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { formOf, skillText, uploadSkill } from "../../features/skills/testing/skill-uploads.ts";
 import { createRepository, shellAgents } from "../../test/fixtures/git-repository.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 import { openProject } from "./testing/in-place.ts";
 import { OfficialClient } from "./testing/official-client.ts";
@@ -50,6 +51,10 @@ test("REPOSITORY_ROOTS decides who works in place, and the others are told once"
 test("turns, skills, a fork, a rewind and a deletion keep the user's work and leave .git as it is", async () => {
   const project = await createRepository({ a: "a\n", b: "b\n", c: "c\n", ".gitignore": ".env\n" });
   sh(project, "echo staged >> a; git add a; echo secret > .env; echo mine > mine");
+  const settings = await temporaryFolder();
+  sh(settings, `echo '*.swp' > rules; git config --file config core.excludesFile "$PWD/rules"`);
+  vi.stubEnv("GIT_CONFIG_GLOBAL", join(settings, "config"));
+  onTestFinished(() => void vi.unstubAllEnvs());
   const repository = sh(project, `find .git ${CHECKSUMS}`);
   const gateway = await startTestGateway({ catalogue: shellAgents() });
   const skill = await uploadSkill(gateway, formOf({ "SKILL.md": skillText("review") }));
@@ -74,15 +79,25 @@ test("turns, skills, a fork, a rewind and a deletion keep the user's work and le
   expect(files(join(gateway.dataDir, "sessions", fork.id, "workspace"))).toBe(files(project));
 
   expect((await post("rewind", { turnId: edited.turnId })).status).toBe(409);
-  sh(project, "rm new");
+  sh(project, "rm new; echo editor > b.swp");
   const [, second] = client.eventsOf(sessionId).filter((event) => event.type === "turn_started");
   expect((await post("rewind", { turnId: second?.turnId })).status).toBe(202);
+  sh(project, "rm b.swp");
   expect(files(project)).toBe(before);
+  expect(sh(project, `find .git ${CHECKSUMS}`)).toBe(repository);
+
+  const head = sh(project, "git rev-parse HEAD");
+  const { turnId } = await client.runTurn(sessionId, "git -c user.name=A -c user.email=a@example.com commit -qm Staged");
+  expect((await post("rewind", { turnId })).status).toBe(409);
+  sh(project, "echo new > new; echo editor > b.swp");
+  expect((await post("rewind", { turnId, confirm: true })).status).toBe(202);
+  expect(sh(project, "git rev-parse HEAD; git diff --cached --name-only; rm b.swp")).toBe(`${head}a\n`);
+  const rewound = sh(project, `find .git ${CHECKSUMS}`);
 
   for (const id of [sessionId, fork.id]) expect((await gateway.request("DELETE", `/api/v1/sessions/${id}`)).ok).toBe(true);
   await gateway.close();
   expect(files(project)).toBe(before);
-  expect(sh(project, `find .git ${CHECKSUMS}`)).toBe(repository);
+  expect(sh(project, `find .git ${CHECKSUMS}`)).toBe(rewound);
 });
 
 test("a file that the editor formats and saves is not written again, but one that it only buffers is", async () => {
