@@ -62,7 +62,7 @@ export async function deliverApply(staging: Staging, states: States): Promise<bo
   await copyLfsContent(staging, blobs, true);
   const result = await overlayTree(bare, join(scratch, "result"), current, changes);
   // Before it writes, git checks that no file has changed since it was read.
-  await writeFolder(staging, { changes, write: () => git.run(["read-tree", "-m", "-u", current, result]) });
+  await writeFolder(staging, { changes, write: (signal) => git.run(["read-tree", "-m", "-u", current, result], { signal }) });
   return true;
 }
 

@@ -54,7 +54,7 @@ export async function deliverMerge(staging: Staging, source: string, commit: str
   const options = ["--quiet", "--ff-only", "--no-overwrite-ignore", "--no-autostash", "--no-stat"];
   await writeFolder(staging, {
     changes,
-    write: () => git.run(["merge", ...options, merged], { environment }),
+    write: (signal) => git.run(["merge", ...options, merged], { environment, signal }),
     // Git writes the index before the branch, which may be locked.
     revert: () => git.bytes(["read-tree", "-i", "-m", merged, before]),
   });

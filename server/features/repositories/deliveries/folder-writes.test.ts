@@ -44,15 +44,16 @@ test("a merge loses nothing of the folder, and runs no program that the session 
   await sh(
     folder,
     `echo secret > .env; git config core.hooksPath hooks; git config core.autocrlf true; git config branch.main.mergeOptions --squash
-    for key in filter.own.smudge filter.own.clean merge.own.driver diff.own.textconv; do git config $key 'touch ${mark}; cat'; done`,
+    for key in filter.own.smudge filter.own.clean merge.own.driver diff.own.textconv; do git config $key 'touch ${mark}; cat'; done
+    git config filter.other.clean 'sh "./tools/strip.sh" %f'`,
   );
   const { deliver, rejected, work } = await startWork(folder);
-  await work(`sed -i s/1/one/ a; echo 2 > b; echo agent > .env; mkdir hooks; echo 'b filter=own' >> .gitattributes
+  await work(`sed -i s/1/one/ a; echo 2 > b; echo agent > .env; mkdir hooks tools; touch tools/strip.sh; echo 'b filter=own' >> .gitattributes
     for name in post-merge reference-transaction post-index-change; do printf '#!/bin/sh\\ntouch ${mark}\\n' > hooks/$name; done
     chmod +x hooks/*; git add -f .; git commit -qm Work`);
-  expect(await rejected("merge")).toEqual(["CONFLICT", "/commit .gitattributes"]);
+  expect(await rejected("merge")).toEqual(["CONFLICT", "/commit .gitattributes", "/commit tools/strip.sh"]);
   expect(await rejected("apply")).toEqual(["CONFLICT", "/how .env"]);
-  await work("git checkout -q origin/main .gitattributes; git commit -qm Attributes");
+  await work("git checkout -q origin/main .gitattributes; git rm -qr tools; git commit -qm Attributes");
   await sh(folder, "echo mine > b");
   expect(await rejected("merge")).toEqual(["CONFLICT", "/how .env", "/how b"]);
   await commitFiles(folder, { a: LINES.replace("9", "nine") });

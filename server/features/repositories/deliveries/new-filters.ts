@@ -6,27 +6,32 @@ import { filesConflict, type Staging } from "./staging.ts";
 const FLAG = /^(text|binary|diff|merge|delta|crlf|ident|whitespace|lockable|export-(ignore|subst)|(linguist|gitlab)-[\w-]+)$/;
 const PATTERN = /^\s*("(\\.|[^"\\])*"|\S+)/;
 
-/** Returns the names of the filters that the user's git has. */
-export async function filtersOf(git: Git): Promise<Set<string>> {
-  const { output } = await git.run(["config", "-z", "--name-only", "--get-regexp", "^filter\\..*\\.(clean|smudge|process)$"]);
-  const keys = output.toString().split("\0").slice(0, -1);
-  return new Set(keys.map((key) => key.slice("filter.".length, key.lastIndexOf("."))));
+/** Returns the commands of the filters that the user's git has, by the filter's name. */
+export async function filtersOf(git: Git): Promise<Map<string, string>> {
+  const { output } = await git.run(["config", "-z", "--get-regexp", "^filter\\..*\\.(clean|smudge|process)$"]);
+  const filters = new Map<string, string>();
+  for (const entry of output.toString().split("\0").slice(0, -1)) {
+    const [key = "", ...command] = entry.split("\n");
+    const name = key.slice("filter.".length, key.lastIndexOf("."));
+    filters.set(name, [filters.get(name), ...command].join(" "));
+  }
+  return filters;
 }
 
 /**
- * Rejects changes that would make the user's git run one of its filters on files that the session has chosen. Turning the filter off for
- * the delivery would not do, because the next `git status` in the folder runs it. LFS only moves content, so the session may select it,
- * but not its server.
+ * Rejects changes that would make the user's git run one of its filters on files that the session has chosen, or that change a script
+ * which a filter names. Turning the filter off for the delivery would not do, because the next `git status` in the folder runs it. LFS
+ * only moves content, so the session may select it, but not its server.
  *
  * @throws GatewayError CONFLICT
  */
 export async function expectNoNewFilters({ git, bare }: Staging, changes: readonly TreeChange[]): Promise<void> {
   const settings = changes.filter(({ path, after }) => after !== null && /(^|\/)\.gitattributes$|^\.lfsconfig$/i.test(path));
-  if (settings.length === 0) return;
   const filters = await filtersOf(git);
   const hasLfs = filters.delete("lfs");
   const read = async (file: TreeFile | null) => (file?.mode.startsWith("100") ? bare.text(["cat-file", "blob", file.id]) : "");
-  const found: string[] = [];
+  const words = [...filters.values()].flatMap((commands) => commands.split(/[\s"'=;|&()<>]+/));
+  const found = changes.map(({ path }) => path).filter((path) => words.some((word) => `/${word}`.endsWith(`/${path}`)));
   for (const { path, before, after } of settings) {
     if (/^\.lfsconfig$/i.test(path) ? hasLfs : selectsFilter(await read(before), await read(after), filters)) found.push(path);
   }
@@ -36,7 +41,7 @@ export async function expectNoNewFilters({ git, bare }: Staging, changes: readon
 }
 
 /** Whether a new line of an attributes file may select one of some filters. Pure. */
-function selectsFilter(before: string, after: string, filters: ReadonlySet<string>): boolean {
+function selectsFilter(before: string, after: string, filters: ReadonlyMap<string, string>): boolean {
   if (filters.size === 0) return false;
   const known = new Set(before.split("\n"));
   return after.split("\n").some((line) => {

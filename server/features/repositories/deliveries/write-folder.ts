@@ -1,3 +1,4 @@
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import { GitError, type GitExit, gitFailure } from "../../../sessions/git/git.ts";
@@ -7,13 +8,13 @@ import { fileDetails, type Staging } from "./staging.ts";
 export interface FolderWrite {
   readonly changes: readonly TreeChange[];
   /** Runs the git command that writes them. */
-  readonly write: () => Promise<GitExit>;
+  readonly write: (signal: AbortSignal) => Promise<GitExit>;
   /** Reverts what the command may have changed besides working files. */
   readonly revert?: () => Promise<unknown>;
 }
 
 /** Reasons that git gives before it writes. Files that differ from the backup then have the user's own changes. */
-const NOT_BEGUN = /^(error|fatal): .*(would be (overwritten|removed)|not uptodate|index\.lock|Not possible to fast-forward)/;
+const NOT_BEGUN = /^(error|fatal): .*(would (be overwritten|be removed|lose)|not uptodate|index\.lock|Not possible to fast-forward)/;
 
 /**
  * Writes all changes to the working files of the folder, or none. Git by itself stops halfway if a filter fails, or a file cannot be
@@ -24,7 +25,9 @@ const NOT_BEGUN = /^(error|fatal): .*(would be (overwritten|removed)|not uptodat
 export async function writeFolder({ folder, scratch }: Staging, { changes, write, revert }: FolderWrite): Promise<void> {
   const paths = changes.map(({ bytes }) => bytes);
   const backup = await FolderBackup.take(folder, paths, scratch);
-  const { exitCode, lines } = await write().catch((error: unknown) => {
+  const signal = AbortSignal.timeout(LIMITS.commitTimeout);
+  const { exitCode, lines } = await write(signal).catch((error: unknown) => {
+    if (signal.aborted) return { exitCode: null, lines: [`fatal: It took longer than ${LIMITS.commitTimeout / 60_000} minutes.`] };
     if (error instanceof GitError) return { exitCode: null, lines: [`fatal: ${error.message}`] };
     throw error;
   });
