@@ -116,7 +116,8 @@ export class CloneQueue {
       if (signal.aborted) return CANCELLED;
       const isSafe = error instanceof GitError || error instanceof GatewayError;
       if (!isSafe) warn("cloning a repository failed")(error);
-      const message = safeMessage(`The repository cannot be cloned. ${isSafe ? error.message : "The gateway's log has the reason."}`);
+      const reason = isSafe ? error.message : "The gateway's log has the reason.";
+      const message = safeMessage(reason.startsWith("The repository ") ? reason : `The repository cannot be cloned. ${reason}`);
       await report({ state: "failed", message }).catch(warn("reporting the failure of a clone failed"));
       return message;
     }

@@ -64,9 +64,10 @@ test("a source that cannot be used is rejected, that of a project is the default
   const { workspace } = await open({ projectId: ((await project.json()) as { id: string }).id });
   expect(await git(workspace, "log", "--format=%s")).toBe("First commit");
 
+  await git(server.pathOf("acme/site"), "branch", "--move", "main", "trunk");
   const { id, source } = await open({ source: { repositoryId: remote.id } });
   const remedy = "Register it with a credential, then fork the session or start a new one.";
-  expect(source).toMatchObject({ ref: "main", message: `The submodule lib is empty. The gateway cannot read ${library}. ${remedy}` });
+  expect(source).toMatchObject({ ref: "trunk", message: `The submodule lib is empty. The gateway cannot read ${library}. ${remedy}` });
   await registerRepository(gateway, { kind: "git", location: library, credential: "server" });
   const fork = (await (await gateway.request("POST", `/api/v1/sessions/${id}/fork`, { body: {} })).json()) as { id: string };
   await client.next("session_updated", ({ session }) => session.id === fork.id && session.source?.state === "ready");

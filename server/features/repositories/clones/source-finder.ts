@@ -76,11 +76,10 @@ async function refOfFolder(
 }
 
 /** Returns null if the server has no such ref. If it does not answer, the clone reports that. */
-async function refOfServer({ mirrors, remotes }: SourceFinderOptions, origin: Origin, wanted: string | undefined): Promise<string | null> {
-  if (existsSync(join(origin.mirror, "objects"))) {
-    const known = wanted ?? (await mirrors.defaultBranch(origin));
-    if (known !== null && (await hasRef(Git.outside(origin.mirror, { GIT_DIR: "." }), known))) return known;
-  }
+async function refOfServer({ remotes }: SourceFinderOptions, origin: Origin, wanted: string | undefined): Promise<string | null> {
+  // The default branch is not taken from the mirror: the server may have another one by now.
+  const isMirrored = wanted !== undefined && existsSync(join(origin.mirror, "objects"));
+  if (isMirrored && (await hasRef(Git.outside(origin.mirror, { GIT_DIR: "." }), wanted))) return wanted;
   const signal = AbortSignal.timeout(LIST_MS);
   const names = wanted === undefined ? ["HEAD"] : fullNames(wanted);
   const listed = await remotes

@@ -23,7 +23,7 @@ const UNATTENDED = {
 };
 
 /** Returns git as the user of the gateway's process would run it. Only for development mode. */
-function userGit(cwd: string, variables: Readonly<Record<string, string>> = {}): Git {
+function gitWithUserLogins(cwd: string, variables: Readonly<Record<string, string>> = {}): Git {
   const env = { ...minimalEnvironment(process.env, USER_VARIABLES), ...UNATTENDED, ...variables };
   return new Git({ start: (command) => OUTSIDE.start({ ...command, env }) }, cwd);
 }
@@ -34,7 +34,7 @@ function userGit(cwd: string, variables: Readonly<Record<string, string>> = {}):
  * @throws GatewayError INVALID_STATE if the folder has no such remote
  */
 export async function folderRemoteUrl(folder: string, branch: string): Promise<string> {
-  const entries = (await userGit(folder).text(["config", "--list", "-z"])).split("\0");
+  const entries = (await gitWithUserLogins(folder).text(["config", "--list", "-z"])).split("\0");
   const settings = new Map(entries.map((entry) => [entry.split("\n", 1)[0] ?? "", entry.slice(entry.indexOf("\n") + 1)]));
   const names = [...settings.keys()].flatMap((key) => /^remote\.(.+)\.url$/.exec(key)?.[1] ?? []);
   const preferred = [`branch.${branch}.pushremote`, "remote.pushdefault", `branch.${branch}.remote`].map((key) => settings.get(key));
@@ -46,12 +46,12 @@ export async function folderRemoteUrl(folder: string, branch: string): Promise<s
 
 /** Returns a URL after the user's `insteadOf` rules. */
 export function expandedUrl(folder: string, url: string): Promise<string> {
-  return userGit(folder).text(["ls-remote", "--get-url", "--", url]);
+  return gitWithUserLogins(folder).text(["ls-remote", "--get-url", "--", url]);
 }
 
 /** Returns the way to a folder's remote. Git runs in the folder for its configuration. A push to a URL writes no ref there. */
 export function folderRemote(folder: string, url: string, store: string): PushRemote {
   // Quoted, because a colon would separate two paths.
-  const git = userGit(folder, { GIT_ALTERNATE_OBJECT_DIRECTORIES: JSON.stringify(join(store, "objects")) });
-  return { url, git, gitIn: (other) => userGit(other) };
+  const git = gitWithUserLogins(folder, { GIT_ALTERNATE_OBJECT_DIRECTORIES: JSON.stringify(join(store, "objects")) });
+  return { url, git, gitIn: (other) => gitWithUserLogins(other) };
 }
