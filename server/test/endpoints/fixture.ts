@@ -1,4 +1,5 @@
 import { randomBytes } from "node:crypto";
+import { onTestFinished } from "vitest";
 import type { Config } from "../../core/config/environment.ts";
 import type { TestTenant } from "./test-tenant.ts";
 
@@ -26,6 +27,17 @@ export interface Fixture {
   readonly endsGateway?: true;
   /** True if the IDs in the paths of `requests` mean the same to all tenants, as the names of agents do. */
   readonly hasGlobalIds?: true;
+}
+
+/** Lets the requests of a tenant in one test share state that is expensive to create, and that they do not use up. */
+export function oncePerTest<State>(create: (tenant: TestTenant) => Promise<State>): (tenant: TestTenant) => Promise<State> {
+  const created = new Map<TestTenant, Promise<State>>();
+  return (tenant) => {
+    const state = created.get(tenant) ?? create(tenant);
+    if (!created.has(tenant)) onTestFinished(() => void created.delete(tenant));
+    created.set(tenant, state);
+    return state;
+  };
 }
 
 /** Returns a random word of eight letters and digits. */

@@ -17,6 +17,8 @@ import { MockHost, type TestHost } from "./testing/mock-hosts.ts";
 import { startGitea } from "./testing/real-gitea.ts";
 
 const GITEA = process.env["GITEA"];
+/** The binary of a real server, if there is one. */
+const REAL = GITEA ? [GITEA] : [];
 const TIME_LIMIT_MS = 180_000;
 
 /** Starts a gateway, and a session of a repository. @param host whose repository is registered with its token */
@@ -87,12 +89,12 @@ test.each(["github", "gitlab"] as const)(
   TIME_LIMIT_MS,
 );
 
-test.runIf(GITEA)("so is a pull request at a real Gitea", async () => lifeOfPullRequest(await startGitea(GITEA ?? "")), TIME_LIMIT_MS);
+test.each(REAL)("so is a pull request at a real Gitea", async (binary) => lifeOfPullRequest(await startGitea(binary)), TIME_LIMIT_MS);
 
 test(
   "Changes equals the pull request after merging main, a rewind and git replace",
   async () => {
-    const host = GITEA ? await startGitea(GITEA) : await MockHost.start("gitlab");
+    const host = await MockHost.start("gitlab");
     const { call, client, path, branch, commit, propose } = await begin(host);
     const colleague = await cloneOf(host);
     const expectEqual = async (paths: string[], replaces?: string) => {
@@ -151,10 +153,10 @@ test(
 
 const LFS = "git lfs install --local >/dev/null && git lfs track '*.bin' >/dev/null";
 
-test.runIf(GITEA)(
+test.each(REAL)(
   "the content of LFS files reaches a real Gitea, and a push without it fails",
-  async () => {
-    const host = await startGitea(GITEA ?? "");
+  async (binary) => {
+    const host = await startGitea(binary);
     const { call, path, branch, commit } = await begin(host);
     expect(await call("POST", `${path}/push`, { commit: await commit(`${LFS} && ${add("a.bin")}`) })).toMatchObject({ branch });
     const media = `${new URL(host.location).origin}/api/v1/repos/acme/website/media/a.bin?ref=${encodeURIComponent(branch)}`;

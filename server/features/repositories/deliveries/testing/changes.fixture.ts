@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { startTurn } from "../../../../sessions/testing/sessions.fixture.ts";
-import type { Fixture } from "../../../../test/endpoints/fixture.ts";
+import { type Fixture, oncePerTest } from "../../../../test/endpoints/fixture.ts";
 import type { TestTenant } from "../../../../test/endpoints/test-tenant.ts";
 
 /** Returns a session on a folder that has changed two files, and its changes. */
@@ -15,15 +15,17 @@ async function changed(tenant: TestTenant) {
   return { path, from, to, head };
 }
 
+const shared = oncePerTest(changed);
+
 export default {
   requests: {
-    "SessionChanges.list": async (tenant) => ({ path: (await changed(tenant)).path }),
+    "SessionChanges.list": async (tenant) => ({ path: (await shared(tenant)).path }),
     "SessionChanges.diff": async (tenant) => {
-      const { path, from, to } = await changed(tenant);
+      const { path, from, to } = await shared(tenant);
       return { path, query: { from, to, path: "a.txt" } };
     },
     "SessionChanges.patch": async (tenant) => {
-      const { path, from, to } = await changed(tenant);
+      const { path, from, to } = await shared(tenant);
       return { path, query: { from, to } };
     },
     "SessionCommits.create": async (tenant) => {
@@ -31,7 +33,7 @@ export default {
       return { path, body: { tree: to } };
     },
     "SessionCommits.deliver": async (tenant) => {
-      const { path, head } = await changed(tenant);
+      const { path, head } = await shared(tenant);
       return { path, body: { commit: head } };
     },
   },

@@ -1,12 +1,11 @@
-import type { Fixture } from "../../../../test/endpoints/fixture.ts";
-import type { TestTenant } from "../../../../test/endpoints/test-tenant.ts";
+import { type Fixture, oncePerTest } from "../../../../test/endpoints/fixture.ts";
 import { checkout } from "../../../integrations/github/testing/github.fixture.ts";
 
-async function committed(tenant: TestTenant) {
+const committed = oncePerTest(async (tenant) => {
   const { path } = await checkout(tenant);
   const { commit } = await tenant.call("Checkouts.read", { path });
   return { path, body: { commit } };
-}
+});
 
 export default {
   requests: {
