@@ -11,7 +11,10 @@ model Archive {
   /** The entry `manifest.json`. */
   manifest: ArchiveManifest;
 
-  /** The entries `sessions/{id}/session.json`. Beside each are `workspace/{path}`, `versions/{hash}`, `baseline` and `checkpoints.pack`. */
+  /**
+   * The entries `sessions/{id}/session.json`. Beside each are `workspace/{path}`, `versions/{hash}`, `baseline`, `checkpoints.pack` and
+   * `lfs/{hash}`.
+   */
   sessions?: ArchivedSession[];
 
   /** The lines of the entries `sessions/{id}/events.jsonl`. */

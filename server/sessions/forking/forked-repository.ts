@@ -13,6 +13,7 @@ import { expectSuccess, Git } from "../git/git.ts";
 import { globalIgnoreRules } from "../git/global-ignore-rules.ts";
 import { sessionBranch } from "../git/session-branch.ts";
 import type { SessionGit } from "../git/session-git.ts";
+import { isBelow } from "../git/work-tree.ts";
 import type { SessionRecord } from "../session-record.ts";
 import { workspaceOf } from "../workspace-of.ts";
 import { earlierHead } from "./earlier-head.ts";
@@ -105,12 +106,6 @@ async function restoreInFork(options: RepositoryFork, id: string): Promise<{ sto
 /** Runs git on the workspace of a fork. The gateway has just created the repository, so its configuration names no programs. */
 function inFork<Result>({ git, tenantId, fork }: RepositoryFork, work: (git: Git) => Promise<Result>): Promise<Result> {
   return git.sandboxes.reuse(tenantId, fork, ({ sandbox, workspace }) => work(new Git(sandbox, workspace)));
-}
-
-/** Whether a path lies behind a file, a link or a submodule of a tree. */
-function isBelow(entries: ReadonlySet<string>, path: string): boolean {
-  for (let end = path.indexOf("/"); end > 0; end = path.indexOf("/", end + 1)) if (entries.has(path.slice(0, end))) return true;
-  return false;
 }
 
 /** Shares the objects of a store by hard links, which is safe because only the gateway writes stores. Copies only the named refs. */

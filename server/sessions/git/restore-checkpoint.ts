@@ -9,7 +9,7 @@ import { configVariables, expectSuccess, Git, GitError, NO_HOOKS } from "./git.t
 import type { GitPlace } from "./git-sandboxes.ts";
 import { restoreLfsContent } from "./lfs-content.ts";
 import { restoreMerge } from "./merge-state.ts";
-import { joined, LARGE_FILES_MARK, OWN_GIT, openWorkTree, sortOut, toBytes, untrackedFiles, updateIndex } from "./work-tree.ts";
+import { isBelow, joined, LARGE_FILES_MARK, OWN_GIT, openWorkTree, sortOut, toBytes, untrackedFiles, updateIndex } from "./work-tree.ts";
 
 export interface Restore {
   readonly place: GitPlace;
@@ -136,7 +136,7 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
   await git.bytes(["-c", "checkout.workers=2", "checkout-index", "--all", "--force", "--index"], { signal });
   const removing = git.with({ GIT_INDEX_FILE: join(scratch, OWN_GIT, "removed") });
   for (let round = 1; ; round++) {
-    const extra = (await sortOut(workspace, await untrackedFiles(git, signal))).stored.filter((path) => !isBelow(kept, path));
+    const extra = (await sortOut(workspace, await untrackedFiles(git, signal))).stored.filter((path) => !kept.has(path) && !isBelow(kept, path));
     const rules = round < CLEANING_ROUNDS ? extra.filter((path) => /(^|\/)\.gitignore$/.test(path)) : [];
     if (extra.length === 0) return;
     // Git deletes the files of an index that the new tree lacks, and the folders that become empty.
@@ -146,10 +146,6 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
     await removing.bytes(["read-tree", "--reset", "-u", EMPTY_TREE], { signal });
     if (rules.length === 0) return;
   }
-}
-
-function isBelow(paths: ReadonlySet<string>, path: string): boolean {
-  return paths.size > 0 && path.split("/").some((_, depth, names) => paths.has(names.slice(0, depth + 1).join("/")));
 }
 
 async function restoreHead(git: Git, { head, branch }: Checkpoint, signal: AbortSignal): Promise<void> {

@@ -4,6 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SkippedPath } from "../../../generated/gateway/types.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withFolder } from "../../files/workspace/workspace-path.ts";
+import { joinRecords, splitBytes } from "../changes/git-text.ts";
 import { Git } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 
@@ -88,12 +89,18 @@ export async function updateIndex(git: Git, options: readonly string[], entries:
 
 /** Splits the output of a command with `-z`. */
 export function fields(output: Buffer): string[] {
-  return output.toString("latin1").split("\0").slice(0, -1);
+  return splitBytes(output, "\0").map((field) => field.toString("latin1"));
 }
 
 /** Returns the input of a command with `-z`. */
 export function joined(entries: readonly string[]): Buffer {
-  return Buffer.from(entries.map((entry) => `${entry}\0`).join(""), "latin1");
+  return joinRecords(entries.map((entry) => Buffer.from(entry, "latin1")));
+}
+
+/** Whether one of the folders of a path is among some paths. Pure. */
+export function isBelow(paths: ReadonlySet<string>, path: string): boolean {
+  for (let end = path.indexOf("/"); end > 0; end = path.indexOf("/", end + 1)) if (paths.has(path.slice(0, end))) return true;
+  return false;
 }
 
 export function toText(path: string): string {

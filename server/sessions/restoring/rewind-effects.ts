@@ -30,9 +30,16 @@ export interface LeftFiles {
 export async function leftFiles(plan: WorkspacePlan): Promise<LeftFiles> {
   const { scope } = plan;
   if (scope === null) return { paths: [...plan.files.left], unnamed: plan.unversioned };
-  const paths = new Set([...scope.kept, ...scope.movedSubmodules()]);
+  const paths = new Set([...scope.kept, ...scope.movedSubmodules(), ...newRepositories(plan.repository)]);
   for (const path of plan.files.left) if (!(await scope.covers(path))) paths.add(path);
   return { paths: [...paths], unnamed: 0 };
+}
+
+/** Returns the nested repositories that the rewound turns have created. A checkpoint has no copy of them, so they stay. */
+function newRepositories(plan: RepositoryPlan | null): string[] {
+  if (plan === null || typeof plan.target !== "object") return [];
+  const earlier = new Set(plan.target.skipped.map(({ path }) => path));
+  return (plan.present?.skipped ?? []).filter(({ path, reason }) => reason === "repository" && !earlier.has(path)).map(({ path }) => path);
 }
 
 /** Returns the files that a rewind deletes, restores and leaves. */

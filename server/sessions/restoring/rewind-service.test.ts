@@ -44,10 +44,10 @@ test("ignored data stays when a turn has committed or moved it, and a folder tha
   await session.rewind(turn);
   expect(session.state()).toEqual(before);
 
-  const move = await session.turn("mv data moved; mv a renamed");
-  expect(await session.preview(move)).toMatchObject({ deleted: { paths: ["renamed"] }, left: { paths: ["moved/results"] } });
-  expect(await session.rewind(move)).toMatchObject({ pathsLeft: ["moved/results"] });
-  expect(sh(session.workspace, "git status --porcelain; cat moved/results")).toBe("?? moved/\nresults\n");
+  const move = await session.turn("mv data moved; mv a renamed; git init -q vendor");
+  expect(await session.preview(move)).toMatchObject({ deleted: { paths: ["renamed"] }, left: { paths: ["moved/results", "vendor"] } });
+  expect(await session.rewind(move)).toMatchObject({ pathsLeft: ["moved/results", "vendor"] });
+  expect(sh(session.workspace, "git status --porcelain; cat moved/results")).toBe("?? moved/\n?? vendor/\nresults\n");
 });
 
 test("a rewind deletes the repository that a rewound turn has created", async () => {
