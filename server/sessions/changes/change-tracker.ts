@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ChangeTotals } from "../../../generated/gateway/types.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import type { Checkpoint } from "../git/checkpoints.ts";
+import type { Checkpoint } from "../git/checkpoint.ts";
 import type { SessionGit } from "../git/session-git.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
 import type { BranchBases } from "./branch-bases.ts";

@@ -1,7 +1,7 @@
 import type { CommitSummary } from "../../../generated/gateway/types.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { EMPTY_TREE, OBJECT_ID } from "../git/checkpoint.ts";
-import type { CheckpointStore } from "../git/checkpoints.ts";
+import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import { expectSuccess, type Git } from "../git/git.ts";
 
 const MAX_COMMITS = 100;

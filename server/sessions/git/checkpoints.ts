@@ -24,8 +24,6 @@ import { restoreCheckpoint } from "./restore-checkpoint.ts";
 import { existingMirror } from "./session-base.ts";
 import { type CleanCheckout, storeCheckout, takeCheckpoint } from "./take-checkpoint.ts";
 
-export type { Checkpoint, CheckpointStore };
-
 export interface CheckpointsOptions {
   readonly storage: Storage;
   readonly sandboxes: GitSandboxes;

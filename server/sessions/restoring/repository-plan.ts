@@ -1,7 +1,9 @@
 import type { Layout } from "../../core/storage/layout.ts";
 import { presentFile } from "../../files/workspace/present-files.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import type { Checkpoint, CheckpointStore, Checkpoints } from "../git/checkpoints.ts";
+import type { Checkpoint } from "../git/checkpoint.ts";
+import type { CheckpointStore } from "../git/checkpoint-store.ts";
+import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";
 import type { Query } from "../history/history.ts";
 import type { SessionRecord } from "../session-record.ts";

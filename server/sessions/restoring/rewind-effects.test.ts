@@ -1,7 +1,8 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import type { Checkpoint, CheckpointStore } from "../git/checkpoints.ts";
+import type { Checkpoint } from "../git/checkpoint.ts";
+import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import { Git } from "../git/git.ts";
 import { affectedCommits } from "./rewind-effects.ts";
 import { sh } from "./testing/git-work.ts";

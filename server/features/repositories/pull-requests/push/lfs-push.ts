@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { safeMessage } from "../../../../core/security/error-message.ts";
 import { removeTree } from "../../../../core/storage/remove-tree.ts";
 import { resolveRevisions } from "../../../../sessions/changes/store-queries.ts";
-import type { CheckpointStore } from "../../../../sessions/git/checkpoints.ts";
+import type { CheckpointStore } from "../../../../sessions/git/checkpoint-store.ts";
 import { Git, GitError } from "../../../../sessions/git/git.ts";
 import { copyVerified, pointersAmong } from "../../../../sessions/git/lfs-content.ts";
 import type { PushRemote } from "./remote-branches.ts";
