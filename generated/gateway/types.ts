@@ -732,7 +732,10 @@ export interface ApprovalStep {
 export interface Archive {
   /** The entry `manifest.json`. */
   manifest: ArchiveManifest;
-  /** The entries `sessions/{id}/session.json`. Beside each are `workspace/{path}`, `versions/{hash}`, `baseline` and `checkpoints.pack`. */
+  /**
+   * The entries `sessions/{id}/session.json`. Beside each are `workspace/{path}`, `versions/{hash}`, `baseline`, `checkpoints.pack` and
+   * `lfs/{hash}`.
+   */
   sessions?: ArchivedSession[];
   /** The lines of the entries `sessions/{id}/events.jsonl`. */
   events?: DurableEvent[];
@@ -1318,7 +1321,7 @@ export interface CheckpointCreated {
 
 /**
  * A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the
- * versions of files only.
+ * versions of files only. Also sent if a rewind has replaced a damaged repository.
  */
 export interface CheckpointFailed {
   type: "checkpoint.failed";

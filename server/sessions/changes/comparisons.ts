@@ -1,6 +1,6 @@
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { EMPTY_TREE } from "../git/checkpoint.ts";
 import type { Checkpoint } from "../git/checkpoint.ts";
+import { EMPTY_TREE } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import { GitError } from "../git/git.ts";

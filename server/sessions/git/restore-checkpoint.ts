@@ -136,7 +136,9 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
   await git.bytes(["-c", "checkout.workers=2", "checkout-index", "--all", "--force", "--index"], { signal });
   const removing = git.with({ GIT_INDEX_FILE: join(scratch, OWN_GIT, "removed") });
   for (let round = 1; ; round++) {
-    const extra = (await sortOut(workspace, await untrackedFiles(git, signal))).stored.filter((path) => !kept.has(path) && !isBelow(kept, path));
+    const extra = (await sortOut(workspace, await untrackedFiles(git, signal))).stored.filter(
+      (path) => !kept.has(path) && !isBelow(kept, path),
+    );
     const rules = round < CLEANING_ROUNDS ? extra.filter((path) => /(^|\/)\.gitignore$/.test(path)) : [];
     if (extra.length === 0) return;
     // Git deletes the files of an index that the new tree lacks, and the folders that become empty.

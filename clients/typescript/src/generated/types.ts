@@ -879,7 +879,7 @@ export interface CheckpointCreated {
 
 /**
  * A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the
- * versions of files only.
+ * versions of files only. Also sent if a rewind has replaced a damaged repository.
  */
 export interface CheckpointFailed {
   type: "checkpoint.failed";

@@ -1986,7 +1986,7 @@ class CheckpointCreated(TypedDict):
 
 class CheckpointFailed(TypedDict):
     """A checkpoint could not be taken, or a rewind could not restore one. The turn is not affected. A rewind to this point restores the
-    versions of files only.
+    versions of files only. Also sent if a rewind has replaced a damaged repository.
     """
 
     type: Literal["checkpoint.failed"]
