@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { expect, onTestFinished, test } from "vitest";
 import { NoSandbox } from "../process/no-sandbox.ts";
 import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
-import type { ProcessGroup } from "../process/process-group.ts";
+import type { RunningProcess } from "../process/process-group.ts";
 import { isRunning } from "../process/testing/processes.ts";
 import { Terminals } from "./terminals.ts";
 import { TurnCommands } from "./turn-commands.ts";
@@ -16,7 +16,7 @@ const shell = (command: string, env: Environment = {}) => ({
 });
 
 /** Starts a script, and waits for its first output. */
-async function start(sandbox: NoSandbox, script: string, env: Environment): Promise<ProcessGroup> {
+async function start(sandbox: NoSandbox, script: string, env: Environment): Promise<RunningProcess> {
   const group = await sandbox.start(shell(script, env));
   onTestFinished(() => group.kill());
   await once(group.stdout, "data");
