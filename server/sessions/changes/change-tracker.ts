@@ -1,11 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ChangeTotals } from "../../../generated/gateway/types.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import type { Checkpoint } from "../git/checkpoint.ts";
+import { type Checkpoint, EMPTY_TREE } from "../git/checkpoint.ts";
 import type { SessionGit } from "../git/session-git.ts";
 import type { SessionRuntime } from "../session-runtime.ts";
 import type { BranchBases } from "./branch-bases.ts";
-import { treeOf } from "./store-queries.ts";
 import { changedFiles, totalsOf } from "./tree-diff.ts";
 
 export interface ChangeTrackerOptions {
@@ -25,6 +24,8 @@ interface Tracked {
 export class ChangeTracker {
   readonly #options: ChangeTrackerOptions;
   readonly #sessions = new WeakMap<SessionRuntime, Tracked>();
+  /** Number of running reviews of the branch. */
+  readonly #reviews = new WeakMap<SessionRuntime, number>();
   readonly #running = new Set<Promise<void>>();
   #isStopped = false;
 
@@ -37,9 +38,21 @@ export class ChangeTracker {
     const tracked = this.#sessions.get(session) ?? { newest: checkpoint, counted: null, isCounting: false };
     this.#sessions.set(session, tracked);
     tracked.newest = checkpoint;
-    if (tracked.isCounting) return;
+    if (tracked.isCounting || this.#reviews.get(session)) return;
     const running = this.#catchUp(tenantId, session, tracked).finally(() => this.#running.delete(running));
     this.#running.add(running);
+  }
+
+  /** Runs a review of the branch. It calls `report`, so the checkpoint that it takes is not counted twice. */
+  async duringReview<Result>(tenantId: string, session: SessionRuntime, review: () => Promise<Result>): Promise<Result> {
+    this.#reviews.set(session, (this.#reviews.get(session) ?? 0) + 1);
+    try {
+      return await review();
+    } finally {
+      this.#reviews.set(session, (this.#reviews.get(session) ?? 1) - 1);
+      const tracked = this.#sessions.get(session);
+      if (tracked !== undefined) this.follow(tenantId, session, tracked.newest);
+    }
   }
 
   /** Stores the totals that a review has found, unless there is a newer checkpoint. */
@@ -69,7 +82,7 @@ export class ChangeTracker {
         const mayHaveMerged = counted === null ? session.record.changes !== null : !hasSameParents(counted, newest);
         const stored = { store, checkpoint: newest };
         const { commit } = await (mayHaveMerged ? bases.fetchAndFind(tenantId, session, stored) : bases.find(tenantId, session, stored));
-        const files = await changedFiles(store.git, await treeOf(store.git, commit), newest.tree);
+        const files = await changedFiles(store.git, commit ?? EMPTY_TREE, newest.tree);
         // A review that has reported meanwhile has used a newer mirror.
         if (tracked.counted === counted) await this.report(tenantId, session, newest, totalsOf(files));
       }

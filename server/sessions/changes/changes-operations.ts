@@ -7,7 +7,7 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
-import { OBJECT_ID } from "../git/checkpoint.ts";
+import { EMPTY_TREE, OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
 import type { Checkpoints } from "../git/checkpoints.ts";
 import type { Git } from "../git/git.ts";
@@ -18,7 +18,7 @@ import type { CheckpointHistory } from "./checkpoint-history.ts";
 import { type Comparison, type Comparisons, noRepository, reportingGitErrors } from "./comparisons.ts";
 import { fileDiff } from "./file-diff.ts";
 import { isHook } from "./hook-paths.ts";
-import { commitsBetween, resolveRevisions, treeOf } from "./store-queries.ts";
+import { commitsBetween, resolveRevisions } from "./store-queries.ts";
 import { changedFiles, changedPaths, patchOf, totalsOf } from "./tree-diff.ts";
 
 export interface ChangesOperationsOptions {
@@ -52,7 +52,9 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     const position = cursor === undefined ? null : decodePosition(cursor, scope);
     const { session, membership } = call;
     const { tenantId } = membership;
-    return reportingGitErrors(async () => {
+    const { tracker } = this.#options;
+    const isCounted = scope === "branch" && position === null;
+    const review = async () => {
       const [comparison, hooksPath] = await Promise.all([
         position === null ? this.#compare(scope, turnId, call) : this.#resume(position, call),
         this.#options.origins.hooksPath(tenantId, session.record),
@@ -62,10 +64,10 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
       const [files, commits, uncommitted] = await Promise.all([
         this.#filesOf(store, from, tree, limit),
         commitsBetween(store.git, since, head),
-        treeOf(store.git, head).then((committed) => changedPaths(store.git, committed, tree)),
+        changedPaths(store.git, head ?? EMPTY_TREE, tree),
       ]);
       const totals = totalsOf(files);
-      if (scope === "branch" && position === null) await this.#options.tracker.report(tenantId, session, checkpoint, totals);
+      if (isCounted) await tracker.report(tenantId, session, checkpoint, totals);
       const offset = position?.[4] ?? 0;
       const { items, nextCursor } = paginate(files.slice(offset), limit, () =>
         encodeCursor([scope, id, from, since ?? "", offset + limit] satisfies Position),
@@ -89,7 +91,8 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
         }),
       };
       return { status: 200, body } as const;
-    });
+    };
+    return reportingGitErrors(isCounted ? () => tracker.duringReview(tenantId, session, review) : review);
   }
 
   async diff(input: rest.SessionChangesDiffInput, call: SessionCall) {
