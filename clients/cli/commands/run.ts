@@ -52,7 +52,8 @@ export const COMMANDS = [
       return withSocket(async (client) => {
         const attachments = await upload(rest, options.attach);
         if (sessionId !== undefined && settings !== undefined) await rest.sessionSettings.update({ sessionId, body: settings });
-        const session = await client.join(sessionId ?? (await client.createSession(await newSession(rest, options))).session.id);
+        const create = async () => client.createSession({ ...(await newSession(rest, options)), ...branchHintOf(prompt, options) });
+        const session = await client.join(sessionId ?? (await create()).session.id);
         const turn = new ScriptedTurn(client, session, { isJson: options.json, approves: options.approve });
         const exitCode = await Promise.race([
           turn.play(prompt, attachments.length === 0 ? {} : { attachments }),
@@ -66,6 +67,15 @@ export const COMMANDS = [
     },
   }),
 ];
+
+/** Names the branch of a session without a name after the first words of its prompt. Pure. */
+function branchHintOf(
+  prompt: string,
+  { name, source }: { name?: string | undefined; source?: string | undefined },
+): { branchHint?: string } {
+  const words = prompt.match(/[\p{L}\p{M}\p{N}]{1,30}/gu)?.slice(0, 5);
+  return name !== undefined || source === undefined || words === undefined ? {} : { branchHint: words.join(" ") };
+}
 
 /** Uploads the files to send with the prompt. @throws UsageError */
 async function upload(rest: RestClient, paths: readonly string[]): Promise<Attachment[]> {

@@ -15,8 +15,9 @@ test("the work of an agent is reviewed, committed and merged into a folder", asy
   const sh = async (script: string) => (await promisify(execFile)("sh", ["-ec", script], { cwd: folder })).stdout;
   await sh("mkdir below; git init -qb main; git -c user.name=Ada -c user.email=ada@example.com commit -q --allow-empty -m First");
   const repository = (await run("repositories", "add", folder)).output.trim();
-  const id = (await run("sessions", "create", "--agent", "coding-agent", "--mode", "auto", "--source", repository)).output.trim();
-  expect(await run("run", "Write a greeting", "--session", id)).toMatchObject({ code: 0 });
+  const turn = await run("run", "Write a greeting", "--agent", "coding-agent", "--mode", "auto", "--source", repository, "--json");
+  expect(turn).toMatchObject({ code: 0 });
+  const id = /"sessionId": ?"([^"]+)"/.exec(turn.output)?.[1] ?? "";
 
   const [listed, patch, early] = await Promise.all([
     run("sessions", "changes", id),
@@ -34,6 +35,7 @@ test("the work of an agent is reviewed, committed and merged into a folder", asy
   const notes = (await Promise.all([merge(), merge()])).map(({ errors }) => errors).sort();
   expect(notes).toEqual([expect.stringMatching(/^Merged/), expect.stringMatching(/^Nothing has changed/)]);
   expect(await sh("git status --porcelain; git rev-parse main")).toBe(commit);
+  expect(await sh("git reflog -1")).toContain("merge diminuendo/write-a-greeting-");
 
   const [shown, forked] = await Promise.all([run("repositories", "show", join(folder, "below")), run("sessions", "fork", id)]);
   expect(shown.output).toContain(repository);
