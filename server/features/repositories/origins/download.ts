@@ -1,6 +1,7 @@
-import { lstat, readdir } from "node:fs/promises";
+import { lstatSync } from "node:fs";
+import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
+import { setTimeout as delay, setImmediate } from "node:timers/promises";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 
@@ -16,6 +17,8 @@ const STEPS: readonly [name: RegExp, from: number, share: number][] = [
   [/^Resolving deltas:\s+(\d+)%/, 80, 20],
 ];
 const MEASURE_MS = 1000;
+/** Number of files that are measured before other work may run. Synchronous calls take a quarter of the CPU time. */
+const FILES_AT_ONCE = 100;
 
 /**
  * Runs work that fetches from a repository, and aborts it at a limit.
@@ -74,11 +77,13 @@ async function isLarger(root: string, maxBytes: number): Promise<boolean> {
   let bytes = 0;
   const folders = [root];
   for (let folder = folders.pop(); folder !== undefined; folder = folders.pop()) {
-    const parent = folder;
-    const entries = (await readdir(parent, { withFileTypes: true }).catch(nullIfMissing)) ?? [];
-    for (const entry of entries) if (entry.isDirectory()) folders.push(join(parent, entry.name));
-    const files = entries.filter((entry) => !entry.isDirectory()).map(({ name }) => lstat(join(parent, name)).catch(nullIfMissing));
-    for (const facts of await Promise.all(files)) bytes += facts?.size ?? 0;
+    const entries = (await readdir(folder, { withFileTypes: true }).catch(nullIfMissing)) ?? [];
+    for (const [index, entry] of entries.entries()) {
+      const path = join(folder, entry.name);
+      if (entry.isDirectory()) folders.push(path);
+      else bytes += lstatSync(path, { throwIfNoEntry: false })?.size ?? 0;
+      if ((index + 1) % FILES_AT_ONCE === 0) await setImmediate();
+    }
     if (bytes > maxBytes) return true;
   }
   return false;
