@@ -90,7 +90,9 @@ test("turns, skills, a fork, a rewind and a deletion keep the user's work and le
   const { turnId } = await client.runTurn(sessionId, "git -c user.name=A -c user.email=a@example.com commit -qm Staged");
   expect((await post("rewind", { turnId })).status).toBe(409);
   sh(project, "echo new > new; echo editor > b.swp");
-  expect((await post("rewind", { turnId, confirm: true })).status).toBe(202);
+  await client.request({ type: "rewind_session", sessionId, turnId, confirm: true }, "ack");
+  const rewinds = () => client.eventsOf(sessionId).filter(({ type }) => type === "session_rewound");
+  await expect.poll(() => rewinds().map((event) => "checkpoint" in event)).toEqual([false, true]);
   expect(sh(project, "git rev-parse HEAD; git diff --cached --name-only; rm b.swp")).toBe(`${head}a\n`);
   const rewound = sh(project, `find .git ${CHECKSUMS}`);
 
