@@ -19,8 +19,8 @@ import { existingMirror } from "./session-base.ts";
 
 /** Names of scratch folders, beside the workspace. Earlier versions have left those of clones and pushes. */
 const SCRATCH = /^(git|clone|push)-[0-9a-f-]{36}$/;
-/** Time for which a sandbox of `reuse` stays open, in ms. Opening one takes as long as a checkpoint. */
-const KEEP_MS = 30_000;
+/** Time for which a sandbox of `reuse` stays open, in ms; longer than most turns. Opening one takes as long as a checkpoint. */
+const KEEP_MS = 600_000;
 /** Maximum number of sandboxes that stay open. */
 const MAX_KEPT = 8;
 
