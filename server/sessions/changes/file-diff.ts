@@ -2,7 +2,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DiffHunk, FileDiff } from "../../../generated/gateway/types.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { Git } from "../git/git.ts";
-import { decodeLines } from "./git-text.ts";
+import { decodeLines } from "../git/git-text.ts";
 import { SUBMODULE, type TreeFile } from "./tree-diff.ts";
 
 /** Git treats a file as binary if it has a NUL among this many first bytes. */

@@ -3,7 +3,7 @@ import { pipeline } from "node:stream/promises";
 import type { ChangedFile, ChangeTotals } from "../../../generated/gateway/types.ts";
 import { EMPTY_TREE } from "../git/checkpoint.ts";
 import { configVariables, expectSuccess, type Git } from "../git/git.ts";
-import { decodePath, splitBytes } from "./git-text.ts";
+import { decodePath, splitBytes } from "../git/git-text.ts";
 
 /** A file in a tree. */
 export interface TreeFile {

@@ -1,9 +1,9 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { joinRecords } from "../../../sessions/changes/git-text.ts";
 import { changedPaths, SUBMODULE, type TreeChange, type TreeFile } from "../../../sessions/changes/tree-diff.ts";
 import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import { configVariables, expectSuccess, type Git } from "../../../sessions/git/git.ts";
+import { joinRecords } from "../../../sessions/git/git-text.ts";
 import { NO_PROGRAMS } from "../origins/user-git.ts";
 import { FolderFiles } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";

@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { decodePath, splitBytes } from "../../../sessions/changes/git-text.ts";
 import { mergeBase, resolveRevisions } from "../../../sessions/changes/store-queries.ts";
 import { changedPaths, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import { EMPTY_TREE } from "../../../sessions/git/checkpoint.ts";
 import { configVariables } from "../../../sessions/git/git.ts";
+import { decodePath, splitBytes } from "../../../sessions/git/git-text.ts";
 import { NO_PROGRAMS } from "../origins/user-git.ts";
 import { FolderFiles } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";

@@ -1,7 +1,7 @@
 import { constants, type Stats } from "node:fs";
 import { chmod, copyFile, lstat, mkdir, readlink, rmdir, symlink, unlink, utimes } from "node:fs/promises";
 import { join } from "node:path";
-import { decodePath } from "../../../sessions/changes/git-text.ts";
+import { decodePath } from "../../../sessions/git/git-text.ts";
 import { FolderFiles } from "./folder-files.ts";
 
 /** A file, link or folder as it was. */

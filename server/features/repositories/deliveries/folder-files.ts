@@ -1,8 +1,8 @@
 import { constants } from "node:fs";
 import { access, lstat, readdir } from "node:fs/promises";
 import { nullIfMissing } from "../../../files/workspace/workspace-path.ts";
-import { decodePath } from "../../../sessions/changes/git-text.ts";
 import { SUBMODULE, type TreeChange } from "../../../sessions/changes/tree-diff.ts";
+import { decodePath } from "../../../sessions/git/git-text.ts";
 
 /** A link is a `file`. `repository` is a folder with its own `.git`. */
 type Kind = "absent" | "file" | "folder" | "repository";

@@ -1,6 +1,6 @@
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { decodePath, splitBytes } from "../../../sessions/changes/git-text.ts";
 import { expectSuccess, type Git } from "../../../sessions/git/git.ts";
+import { decodePath, splitBytes } from "../../../sessions/git/git-text.ts";
 
 /** Merges two commits without working files. The tree has markers in the files that conflict. @throws GatewayError INVALID_STATE */
 export async function mergeTree(git: Git, ours: string, theirs: string): Promise<{ tree: string; isClean: boolean; conflicts: string[] }> {

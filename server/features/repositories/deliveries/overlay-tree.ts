@@ -1,6 +1,6 @@
-import { joinRecords } from "../../../sessions/changes/git-text.ts";
 import type { TreeChange } from "../../../sessions/changes/tree-diff.ts";
 import type { Git } from "../../../sessions/git/git.ts";
+import { joinRecords } from "../../../sessions/git/git-text.ts";
 
 type Entry = Pick<TreeChange, "bytes" | "after">;
 
