@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { SessionPage } from "./conversation/session-page.tsx";
+import { LaterSessionPage } from "./conversation/later-session-page.tsx";
 import { closedBy, connection, suspension } from "./gateway/client.ts";
 import { groups, sessions } from "./gateway/sessions.ts";
 import { isEntering, signInRequest } from "./gateway/token.ts";
@@ -95,14 +95,8 @@ export function App(): JSX.Element {
 
 function Page(): JSX.Element {
   const { value } = route;
-  switch (value.page) {
-    case "home":
-      return <Home />;
-    case "conversation":
-    case "changes":
-    case "file":
-      return <SessionPage route={value} />;
-  }
+  if (value.page === "home") return <Home />;
+  if ("sessionId" in value) return <LaterSessionPage route={value} />;
   const load = pages[value.page]?.load;
   if (load !== undefined) return <Later key={value.page} load={load} properties={{}} />;
   return (

@@ -1,5 +1,6 @@
 import { render } from "preact";
 import { App } from "./app.tsx";
+import { loadSessionPage } from "./conversation/later-session-page.tsx";
 import { loadAgents } from "./gateway/agents.ts";
 import { returnFromSignIn } from "./gateway/authorization.ts";
 import { client, identity } from "./gateway/client.ts";
@@ -10,7 +11,7 @@ import { onRequest, watchSessions } from "./gateway/sessions.ts";
 import { isEntering, signInAgain } from "./gateway/token.ts";
 import { keepFocus } from "./page/kept-focus.ts";
 import { attempt } from "./page/problems.ts";
-import { startRouter } from "./page/router.ts";
+import { route, startRouter } from "./page/router.ts";
 import * as pages from "./pages.ts";
 import { loadDialogs } from "./shell/later-dialogs.ts";
 import "./styles/index.css";
@@ -25,6 +26,9 @@ const element = document.querySelector("#console");
 if (element === null) throw new Error("The page has no place for the console.");
 element.replaceChildren();
 startRouter(pages);
+// The page reports a failure itself.
+const preloadSessionPage = () => void loadSessionPage().catch(() => undefined);
+if ("sessionId" in route.value) preloadSessionPage();
 render(<App />, element);
 keepFocus();
 
@@ -51,6 +55,9 @@ const stop = client.on("state", async ({ state }) => {
   stop();
   loadAgents().catch(() => undefined);
   loadGithub().catch(() => undefined);
+  // Safari has no idle callbacks.
+  if (typeof requestIdleCallback === "function") requestIdleCallback(preloadSessionPage, { timeout: LATER_MS });
+  else setTimeout(preloadSessionPage);
   await new Promise((resolve) => setTimeout(resolve, LATER_MS));
   // These open without a connection, too.
   Promise.all([

@@ -17,7 +17,7 @@ export interface Page<Path extends string = string> {
   readonly icon?: IconName;
   /** Position in menus, lowest first. Default: last. */
   readonly position?: number;
-  /** Loads the page when it is opened. Omitted for the pages that `app.tsx` contains. */
+  /** Loads the page when it is opened. Omitted for the pages that `app.tsx` draws itself. */
   readonly load?: () => Promise<FunctionComponent>;
 }
 

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Agent } from "#sdk";
 import { Composer, type Message } from "../composer/composer.tsx";
+import { loadSessionPage } from "../conversation/later-session-page.tsx";
 import { agents, loadAgents } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
 import { decisions } from "../gateway/inbox.ts";
@@ -95,6 +96,7 @@ function NewTask(): JSX.Element {
     chosenMcpServers.value = {};
     chosenRepository.value = null;
     chosenProject.value = null;
+    await loadSessionPage().catch(() => undefined);
     open({ page: "conversation", sessionId });
   };
   const project = chosenProject.value;
