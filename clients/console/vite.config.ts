@@ -10,11 +10,13 @@ const BANNER = "Generated from clients/console/index.html by `npm run generate`.
 export default defineConfig({
   root: import.meta.dirname,
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
+  // The gateway completes the addresses in the pages only, so scripts and style sheets name other files relative to themselves.
+  experimental: { renderBuiltUrl: (_name, { hostType }) => ({ relative: hostType !== "html" }) },
   build: {
     // These browsers know `light-dark()`. For older ones it would be replaced by a construct several times its size.
     target: ["chrome123", "firefox128", "safari17.5"],
     modulePreload: false,
-    cssCodeSplit: false,
+    cssCodeSplit: true,
     assetsInlineLimit: 0,
     reportCompressedSize: false,
     rolldownOptions: {

@@ -86,7 +86,9 @@ function policy(signIn: SignIn | null): string {
   return [
     "default-src 'none'",
     "script-src 'self'",
-    "style-src 'self'",
+    // The terminal and formulas write styles. These can load nothing from elsewhere.
+    "style-src 'self' 'unsafe-inline'",
+    "font-src 'self'",
     "img-src 'self' data: blob:",
     ["connect-src 'self'", ...issuers].join(" "),
     "manifest-src 'self'",
