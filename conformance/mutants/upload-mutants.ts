@@ -2,9 +2,10 @@ import type { Mutant } from "./mutant.ts";
 import { changed, onHttp, onServerFrame } from "./tamper.ts";
 
 const CONTENT = /^\/api\/v1\/files\/[^/]+\/content$/;
+const RAW = /\/files\/raw\?/;
 const LINKS = "/api/v1/links/";
 
-/** Servers that violate the requirements for uploaded files, and for restoring files and rewinding turns. */
+/** Servers that violate the requirements for uploaded files, and for saving and restoring files and rewinding turns. */
 export const UPLOAD_MUTANTS: readonly Mutant[] = [
   onHttp({ name: "ranges-ignored", rule: "REST-UPLOAD-1", about: "Returns the whole file instead of the requested part." }, () => ({
     request(request) {
@@ -54,6 +55,14 @@ export const UPLOAD_MUTANTS: readonly Mutant[] = [
   ),
   onHttp({ name: "preview-of-another-turn", rule: "REST-REWIND-1", about: "Does not preview the rewind of a turn that exists." }, () => ({
     request: (request) => ({ ...request, path: request.path.replace(/(\/rewind\?turnId=).*/, `$1${crypto.randomUUID()}`) }),
+  })),
+  onHttp({ name: "workspace-files-inline", rule: "REST-WORKSPACE-1", about: "Lets browsers show workspace files." }, () => ({
+    answer: ({ method, path }, answer) =>
+      method === "GET" && RAW.test(path) ? { ...answer, headers: { ...answer.headers, "content-disposition": "inline" } } : answer,
+  })),
+  onHttp({ name: "last-save-wins", rule: "REST-WORKSPACE-2", about: "Replaces a file that has changed since it was read." }, () => ({
+    request: (request) =>
+      RAW.test(request.path) && "if-match" in request.headers ? { ...request, headers: { ...request.headers, "if-match": "*" } } : request,
   })),
   onServerFrame({ name: "restore-is-silent", rule: "WS-REWIND-3", about: "Does not report the new version." }, (frame) =>
     frame["type"] === "file_restored" ? changed(frame, { iteration: 1 }) : frame,

@@ -9,6 +9,7 @@ import { GatewayError } from "../core/request/gateway-error.ts";
 import { type KeepAnswer, keepNothing } from "../core/storage/kept-answer.ts";
 import type { OpenTurns } from "../core/storage/session-database.ts";
 import type { FileVersions } from "../files/workspace/file-versions.ts";
+import type { FileSave, SaveResult } from "../files/workspace/save-file.ts";
 import { type Activity, activityOf } from "./activity/session-activity.ts";
 import { AgentDriver, type AgentDriverOptions } from "./agent/agent-driver.ts";
 import { LastSettings, type ReadLastEvent } from "./agent/last-settings.ts";
@@ -52,7 +53,7 @@ export interface SessionRuntimeOptions {
   /** Called when a turn starts. Returns a callback for its end, which is called with `ok`, `stopped` or an error code. */
   onTurn: (turnId: string) => (outcome: string) => void;
   driver: Pick<AgentDriverOptions, "agent" | "prepareWorkspace" | "pathOf" | "warn"> & {
-    files: Pick<FileVersions, "captureAll" | "captureOne" | "captureBaseline" | "hasRunTurns" | "restore" | "unrecordedPaths">;
+    files: Pick<FileVersions, "captureAll" | "captureOne" | "captureBaseline" | "hasRunTurns" | "restore" | "save" | "unrecordedPaths">;
   };
   /** See `Checkpoints`. */
   checkpoints: Pick<EffectRunnerOptions, "beforeTurn"> & { afterTurn(stop: AbortSignal): Promise<void>; stop(): Promise<void> };
@@ -297,6 +298,17 @@ export class SessionRuntime {
    */
   async betweenTurns(withoutAgent: boolean, change: () => Promise<void>): Promise<void> {
     this.assertBetweenTurns();
+    await this.#runChange(withoutAgent, change);
+  }
+
+  /** Like `betweenTurns`, but also while a turn runs. Waits for other changes. @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED */
+  async besideTurns(change: () => Promise<void>): Promise<void> {
+    while (this.#change !== null) await this.#change;
+    this.assertChangeable();
+    await this.#runChange(false, change);
+  }
+
+  async #runChange(withoutAgent: boolean, change: () => Promise<void>): Promise<void> {
     this.log.assertNotStalled();
     const complete = Promise.withResolvers<void>();
     this.#change = complete.promise;
@@ -310,11 +322,16 @@ export class SessionRuntime {
     }
   }
 
-  /** Checks that the session can be changed now. @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED, TURN_IN_PROGRESS */
-  assertBetweenTurns(): void {
+  /** @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED */
+  assertChangeable(): void {
     // A change would create the folder of the session again.
     if (this.deletion !== null) throw sessionNotFound(this.record.id);
     if (this.record.archived) throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
+  }
+
+  /** Checks that the session can be changed now. @throws GatewayError SESSION_NOT_FOUND, SESSION_ARCHIVED, TURN_IN_PROGRESS */
+  assertBetweenTurns(): void {
+    this.assertChangeable();
     if (this.isBusy || this.#loop.state.active !== null) {
       throw new GatewayError("TURN_IN_PROGRESS", "A turn is running or queued. Wait for its end, or stop it.");
     }
@@ -345,6 +362,16 @@ export class SessionRuntime {
   /** Restores files of the workspace. See `FileVersions`. */
   restoreFiles(...restore: Parameters<FileVersions["restore"]>): Promise<void> {
     return this.#options.driver.files.restore(...restore);
+  }
+
+  /** Saves a user's content as a file of the workspace, and appends the events. See `FileVersions`. */
+  saveFile(save: FileSave, userId: string): Promise<SaveResult> {
+    const turnId = () => this.#loop.state.active?.turn.turnId;
+    return this.#options.driver.files.save(save, {
+      isInTurn: () => turnId() !== undefined,
+      changed: (change) => this.append([{ type: "file_changed", turnId: turnId() ?? "", ...change }]),
+      saved: (file) => this.append([{ type: "file_saved", ...file, userId }]),
+    });
   }
 
   /** Returns the files of the workspace that differ from their newest version. */

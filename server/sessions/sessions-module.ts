@@ -21,6 +21,7 @@ import { MCP_SECRETS, McpServerStore } from "./mcp/mcp-server-store.ts";
 import { McpServers } from "./mcp/mcp-servers.ts";
 import { type BackgroundSessions, backgroundSessions } from "./owners/background-sessions.ts";
 import { SessionQueueOperations } from "./queue-operations.ts";
+import { FileSaver } from "./restoring/file-saver.ts";
 import { RestoreService } from "./restoring/restore-service.ts";
 import { RewindService } from "./restoring/rewind-service.ts";
 import { RewindsOperations } from "./restoring/rewinds-operations.ts";
@@ -151,7 +152,7 @@ export function sessionsModule(
       sessionMcpServers: new SessionMcpServersOperations(mcpServers),
       agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogue),
       sessionRewinds: new RewindsOperations(rewinds),
-      sessionFiles: new SessionFilesOperations(files),
+      sessionFiles: new SessionFilesOperations(files, new FileSaver(layout)),
       agentSignIns: new AgentSignInsOperations(signIns, { isPersonal: false }),
       personalSignIns: new AgentSignInsOperations(signIns, { isPersonal: true }),
       agents: new AgentsOperations({

@@ -75,6 +75,36 @@ model FileRestored {
   userId: UserId;
 }
 
+/** A user saved a file of the workspace. The event belongs to no turn, but can occur during one. */
+@event
+@durable
+@chapter("Files")
+model FileSaved {
+  ...SessionEvent<"file_saved">;
+  path: WorkspacePath;
+
+  /** Number of the new version. */
+  iteration: Iteration;
+
+  /** Size in bytes. */
+  size: Count;
+
+  /** SHA-256 hash of this version. */
+  hash: ContentHash;
+
+  /** Type of this version. */
+  mode?: FileMode;
+
+  /** Kind of change. */
+  change: "created" | "modified";
+
+  /** Version before this change. Present if no event has reported it. */
+  baseline?: FileBaseline;
+
+  /** User who saved the file. */
+  userId: UserId;
+}
+
 /** The turn changed files whose versions could not be stored. The next turn stores them if it can. */
 @event
 @durable

@@ -7,7 +7,7 @@ namespace Diminuendo;
 @maxLength(4096)
 scalar WorkspacePath extends string;
 
-/** Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file. */
+/** Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file. */
 @minValue(1)
 scalar Iteration extends safeint;
 

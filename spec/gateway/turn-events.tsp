@@ -645,6 +645,7 @@ union DurableEvent {
   ContextRestored,
   McpServerFailed,
   FileRestored,
+  FileSaved,
   SessionRewound,
   CheckpointCreated,
   CheckpointFailed,

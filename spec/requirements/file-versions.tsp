@@ -5,6 +5,16 @@ namespace Diminuendo;
 /** Versions of files. */
 @requirements("gateway-v2")
 enum FileVersionRules {
-  /** Files in folders that a `.gitignore` file of the workspace excludes have no versions, and no `file_changed`. */
+  /** Files in folders that a `.gitignore` file of the workspace excludes get no versions from turns, and no `file_changed`. */
   `WS-VERSIONS-1`,
+}
+
+/** The bytes of workspace files. */
+@requirements("rest-v2")
+enum WorkspaceFileRules {
+  /** A workspace file is downloaded byte for byte, as an attachment with `nosniff`. */
+  `REST-WORKSPACE-1`,
+
+  /** A save replaces a workspace file only if `If-Match` names its current content. It adds a version, and everyone receives `file_saved`. */
+  `REST-WORKSPACE-2`,
 }

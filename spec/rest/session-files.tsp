@@ -11,6 +11,33 @@ model FilePage is Page<FileEntry>;
 /** A page of the stored versions of a file, oldest first. */
 model FileIterationPage is Page<FileIteration>;
 
+/** The bytes of a workspace file. */
+model WorkspaceFileBytes {
+  @statusCode _: 200;
+
+  /** Version of the content. Pass it as `If-Match` to replace exactly this version. */
+  @header etag: string;
+
+  /** Always `attachment`, with the name of the file. */
+  @header("Content-Disposition") contentDisposition: string;
+
+  /** Size in bytes. */
+  @header("Content-Length") contentLength: string;
+
+  ...Stream<"application/octet-stream">;
+}
+
+/** A workspace file after it was saved. */
+model SavedFile {
+  /** Path of the file that was written. It differs from the requested path if that leads through a link. */
+  path: WorkspacePath;
+
+  /** Size in bytes. */
+  size: Count;
+
+  hash: ContentHash;
+}
+
 @route("/api/v1/sessions/{sessionId}/files")
 @tag("Session files")
 interface SessionFiles {
@@ -48,7 +75,53 @@ interface SessionFiles {
     @query @minLength(1) path: WorkspacePath,
   ): FileContents | Problem;
 
-  /** Lists the stored versions of a workspace file. Files whose changes are not reported by `file_changed` have none. */
+  /**
+   * Downloads the current content of a workspace file of any size. Browsers save it, and never run anything in it. Fails with
+   * `FILE_TOO_LARGE` for a sparse file with more than 1 GiB of holes.
+   */
+  @get
+  @route("/raw")
+  @permission(Permission.sessionRead)
+  @sessionScoped
+  @raises(
+    ErrorCode.SESSION_NOT_FOUND, ErrorCode.FILE_NOT_FOUND, ErrorCode.PATH_OUTSIDE_WORKSPACE, ErrorCode.FILE_TOO_LARGE
+  )
+  download(
+    @path sessionId: SessionId,
+
+    /** Path of the file, relative to the workspace. */
+    @query @minLength(1) path: WorkspacePath,
+  ): WorkspaceFileBytes | NotModified | Problem;
+
+  /**
+   * Creates or replaces a workspace file, also while a turn runs. Replacing requires `If-Match`, and fails with `PRECONDITION_FAILED`
+   * without it. The file keeps its permissions, and missing folders are created. Both the earlier and the new content get a version, and
+   * `file_saved` reports it. The agent is not informed.
+   *
+   * Fails with `FILE_TOO_LARGE` above `iterationBytes`, with `CONFLICT` if no file can be written at the path, with `FORBIDDEN` below
+   * `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned.
+   */
+  @put
+  @route("/raw")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(
+    ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.PATH_OUTSIDE_WORKSPACE, ErrorCode.FILE_TOO_LARGE,
+    ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT, ErrorCode.INVALID_STATE,
+    ErrorCode.UNSUPPORTED_MEDIA_TYPE
+  )
+  save(
+    @path sessionId: SessionId,
+
+    /** Path of the file, relative to the workspace. */
+    @query @minLength(1) path: WorkspacePath,
+
+    ...VersionedRequest,
+    @header contentType: "application/octet-stream",
+    @body body: bytes,
+  ): Versioned<SavedFile> | Problem;
+
+  /** Lists the stored versions of a workspace file. Files whose changes no event has reported have none. */
   @get
   @route("/history")
   @permission(Permission.sessionRead)

@@ -133,6 +133,7 @@ export function projectEvent(database: OpenDatabase, event: CountedEvent): void 
       database.statement("DELETE FROM said WHERE seq > ?").run(event.afterSeq);
       break;
     case "file_changed":
+    case "file_saved":
     case "file_restored": {
       const deleted = event.change === "deleted" ? 1 : 0;
       const insertVersion = database.statement(

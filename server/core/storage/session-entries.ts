@@ -21,6 +21,7 @@ const RECORDED = new Set<string>([
   "approval_resolved",
   "session_rewound",
   "file_restored",
+  "file_saved",
   "commit.created",
   "commit.delivered",
   "settings.updated",
@@ -120,9 +121,10 @@ function entryOf(event: DurableEvent): EventEntry | null {
       const { fromTurnId: turnId, seq, afterSeq, userId } = event;
       return { type: "session.rewound", data: { turnId }, before: { lastSeq: seq - 1 }, after: { lastSeq: afterSeq }, userId };
     }
+    case "file_saved":
     case "file_restored": {
       const { iteration, size, hash, userId } = event;
-      return { type: "session.file_restored", data: { iteration }, before: null, after: { iteration, size, hash }, userId };
+      return { type: `session.${event.type}`, data: { iteration }, before: null, after: { iteration, size, hash }, userId };
     }
     case "commit.created": {
       const data = { commit: event.commit };

@@ -2,6 +2,7 @@ import type {
   Cost,
   FileChanged,
   FileRestored,
+  FileSaved,
   QueueUpdated,
   SessionRewound,
   SessionState,
@@ -50,6 +51,7 @@ export type CountedEvent =
   | SessionState
   | FileChanged
   | FileRestored
+  | FileSaved
   | QueueUpdated
   | SessionRewound
   | { type: "turn_started" | "turn_error"; turnId: string }
@@ -63,6 +65,7 @@ const COUNTED = new Set<string>([
   "turn_error",
   "file_changed",
   "file_restored",
+  "file_saved",
   "queue.updated",
   "session_rewound",
 ]);

@@ -59,6 +59,7 @@ test("neither an owner nor the creator's API key can direct a personal session, 
     ["POST", "rewind", { turnId: id }],
     ["PATCH", "settings", { modeId: "auto" }],
     ["PUT", "mcp-servers/tool", { command: "env" }],
+    ["PUT", "files/raw?path=AGENTS.md", {}],
   ] as const;
   for (const token of [ADA, key]) {
     for (const [method, path, body] of requests) {

@@ -7,7 +7,7 @@ import { isShown } from "./media-type.ts";
 import type { ByteRange } from "./objects/object-store.ts";
 
 /** Prevents that a browser runs anything in a file, takes it for a page of the gateway, or passes a signed link on. */
-const SAFE_HEADERS = {
+export const SAFE_HEADERS = {
   "content-security-policy": "default-src 'none'; frame-ancestors 'none'; sandbox",
   "x-content-type-options": "nosniff",
   "referrer-policy": "no-referrer",

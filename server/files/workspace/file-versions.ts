@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { FileChanged, FileMode, FileRestored, FilesSkipped } from "../../../generated/gateway/types.ts";
+import type { FileChanged, FileMode, FileRestored, FileSaved, FilesSkipped } from "../../../generated/gateway/types.ts";
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -12,6 +12,7 @@ import { forget, isNewest, isUnreported, type KnownFile, nextUnreported, restore
 import { readPlacedSkills } from "./placed-skills.ts";
 import { listPresentFiles, type PresentFile, type PresentFiles, presentFile, unlistedReason } from "./present-files.ts";
 import { type ProjectRef, projectOf } from "./project-folder.ts";
+import { type FileSave, findTarget, openSource, resultOf, type SaveResult, writeTarget } from "./save-file.ts";
 import { type RestoreOptions, type RestoreTarget, StagedRestore } from "./staged-restore.ts";
 import { hashOf, openVersion, openVersions, VersionBlobs } from "./version-blobs.ts";
 import { fileContents, statWorkspaceEntry } from "./workspace.ts";
@@ -25,6 +26,15 @@ export type SkippedFiles = Omit<LogBody<FilesSkipped>, "type" | "turnId">;
 
 /** A restored file: the event `file_restored` without its user. */
 export type RestoredFile = Omit<LogBody<FileRestored>, "type" | "userId">;
+
+/** Connection of a save to the log of its session. */
+export interface SaveReport {
+  /** Whether a turn is running. */
+  isInTurn(): boolean;
+  /** Reports a change that the running turn has made to the file before the save. */
+  changed(change: FileChange): void;
+  saved(file: Omit<LogBody<FileSaved>, "type" | "userId">): void;
+}
 
 /** Callbacks for the results of `captureAll`. */
 export interface CaptureReport {
@@ -268,6 +278,46 @@ export class FileVersions {
       // Without a listing, the next turn only records less about the files that it creates.
       this.#listing = await this.#list().catch(() => undefined);
     });
+  }
+
+  /**
+   * Writes a user's content to a file, and stores it as a version. Content that it replaces gets a version if it has none. The file is
+   * written before it is reported: after a crash in between, it counts as edited by hand.
+   *
+   * @throws GatewayError see `findTarget`
+   */
+  save(save: FileSave, report: SaveReport): Promise<SaveResult> {
+    return this.#serialize(async () => {
+      const known = await this.#knownFiles();
+      const target = await findTarget(this.#workspace, save);
+      const { path } = target;
+      if (target.version === save.hash) return { path, version: save.hash };
+      if (report.isInTurn()) await this.#captureForTurn(path, report);
+      const last = known.get(path);
+      const baseline = await this.#keepUnrecorded({ path, size: 0, hash: null }, last);
+      const reported = baseline ? { baseline } : await this.#reportBaseline(last);
+      const { size, hash } = await this.#blobs.keep(await openSource(save));
+      await writeTarget(this.#workspace, target, save);
+      const version = { size, hash, mode: target.mode };
+      const iteration = (baseline ? nextUnreported(last) : (last?.iteration ?? 0)) + 1;
+      known.set(path, { ...version, iteration, deleted: false, stamp: null });
+      report.saved({ path, iteration, ...version, change: baseline || last?.deleted === false ? "modified" : "created", ...reported });
+      return resultOf(this.#workspace, target, save);
+    });
+  }
+
+  /** Reports the running turn's change of a file now. As the baseline of a save, a rewind would take it for the state before the turn. */
+  async #captureForTurn(path: string, report: SaveReport): Promise<void> {
+    const known = await this.#knownFiles();
+    const [facts, earlier] = [await statWorkspaceEntry(this.#workspace, path), await this.#earlierState()];
+    if (!facts?.isFile() || (await (await this.#ignoredFolders()).containsFile(path))) return;
+    const [file, last] = [presentFile(facts), known.get(path)];
+    if (earlier === undefined ? last === undefined : earlier.isUntouched(file)) return;
+    const change = await this.#capture(path, file, earlier);
+    if (change === null || change === "unreadable") return;
+    if (report.isInTurn()) report.changed(change);
+    else if (last === undefined) known.delete(path);
+    else known.set(path, last);
   }
 
   /** Runs captures one after the other. Concurrent ones could assign two numbers to the same version. */

@@ -11,6 +11,7 @@ import type { Call, SessionRef } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { limitPageBytes } from "../../core/request/limit-page-bytes.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { type Download, openDownload } from "./download.ts";
 import { readVersion } from "./file-versions.ts";
 import { readKeptFile } from "./kept-files.ts";
 import { projectOf } from "./project-folder.ts";
@@ -68,6 +69,11 @@ export class FilesService implements FilesHandlers<Call> {
   /** @throws GatewayError FILE_NOT_FOUND, FILE_TOO_LARGE, PATH_OUTSIDE_WORKSPACE */
   contents(session: SessionRef, path: string): Promise<FileContents> {
     return readWorkspaceFile(this.#workspace(session), path);
+  }
+
+  /** See `openDownload`. */
+  download(session: SessionRef, path: string, closed: AbortSignal): Promise<Download> {
+    return openDownload(this.#workspace(session), path, closed);
   }
 
   /** @throws GatewayError FILE_NOT_FOUND, PATH_OUTSIDE_WORKSPACE */

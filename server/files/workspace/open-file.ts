@@ -9,6 +9,11 @@ const BLOCK_BYTES = 512;
 /** Maximum size of the holes of a file that is read to its end. Creating a terabyte of them takes no time and no space. */
 const MAX_HOLE_BYTES = 1024 ** 3;
 
+/** Returns a text that changes when a file is written or replaced. */
+export function stampOf({ ino, size, mtimeMs, ctimeMs }: Stats): string {
+  return `${ino} ${size} ${mtimeMs} ${ctimeMs}`;
+}
+
 /** A regular file that another process may change while it is read. Reading ends at the size that it had when it was opened. */
 export class OpenFile {
   /** Size in bytes. */
@@ -16,11 +21,14 @@ export class OpenFile {
   readonly mode: FileMode;
   /** Whether the file is so much larger than its space on the disk that it should not be read to its end. */
   readonly isTooSparse: boolean;
+  /** See `stampOf`. */
+  readonly stamp: string;
   readonly #handle: FileHandle;
 
   constructor(handle: FileHandle, facts: Stats) {
     const { size, blocks } = facts;
     this.mode = modeOf(facts);
+    this.stamp = stampOf(facts);
     this.#handle = handle;
     this.size = size;
     this.isTooSparse = size - blocks * BLOCK_BYTES > MAX_HOLE_BYTES;

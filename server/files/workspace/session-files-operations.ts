@@ -3,15 +3,20 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { FileEntry } from "../../../generated/gateway/types.ts";
 import type { Call } from "../../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
+import { etagOf } from "../../core/request/etag.ts";
 import { paginate } from "../../core/request/paging.ts";
+import { cleanFileName, contentDisposition } from "../uploads/file-name.ts";
+import { SAFE_HEADERS } from "../uploads/file-response.ts";
 import type { FilesService } from "./files-service.ts";
 
 /** REST operations of `/api/v1/sessions/{sessionId}/files`. They use the same service as `/ws`. */
-export class SessionFilesOperations implements rest.SessionFilesOperations<Call> {
+export class SessionFilesOperations<Caller extends Call> implements rest.SessionFilesOperations<Caller> {
   readonly #files: FilesService;
+  readonly #saver: Pick<rest.SessionFilesOperations<Caller>, "save">;
 
-  constructor(files: FilesService) {
+  constructor(files: FilesService, saver: Pick<rest.SessionFilesOperations<Caller>, "save">) {
     this.#files = files;
+    this.#saver = saver;
   }
 
   async list({ path, depth, limit, cursor }: rest.SessionFilesListInput, call: Call) {
@@ -23,6 +28,22 @@ export class SessionFilesOperations implements rest.SessionFilesOperations<Call>
 
   async content({ path }: rest.SessionFilesContentInput, call: Call) {
     return { status: 200, body: await this.#files.contents(call.session, path) } as const;
+  }
+
+  async download({ path }: rest.SessionFilesDownloadInput, call: Call) {
+    const { version, size, bytes } = await this.#files.download(call.session, path, call.http.closed);
+    const headers = {
+      ...SAFE_HEADERS,
+      etag: etagOf(version),
+      "cache-control": "no-store, no-transform",
+      "content-disposition": contentDisposition("attachment", cleanFileName(path)),
+      "content-length": String(size),
+    };
+    return { status: 200, headers, contentType: "application/octet-stream", body: bytes } as const;
+  }
+
+  save(input: rest.SessionFilesSaveInput, call: Caller) {
+    return this.#saver.save(input, call);
   }
 
   async history({ path, limit, cursor }: rest.SessionFilesHistoryInput, call: Call) {

@@ -12,18 +12,21 @@ import { normalizePath, nullIfMissing, READ_ENTRY, withEntry } from "./workspace
 /** Path of a stored version outside of every workspace, or its bytes. */
 type VersionContent = string | Buffer;
 
+type Check = (present: Stats | null) => void;
+
 /**
  * Writes a version of a file or link into a workspace atomically, and creates its folders. Follows no link: one at the path is replaced.
  * Fails with the code `ENOTDIR` if a file or link is in the place of a folder.
  *
  * @param mode undefined if it was not recorded; the file then keeps its permissions
+ * @param check called with the present file just before it is replaced. If it throws, the file stays
  */
-export function writeVersion(workspace: string, path: string, content: VersionContent, mode: FileMode | undefined): Promise<void> {
+export function writeVersion(workspace: string, path: string, content: VersionContent, mode: FileMode | undefined, check?: Check): Promise<void> {
   return withPlace(workspace, path, async (entry) => {
     const temporary = entry.folder.entry(`.${randomUUID()}.tmp`);
     try {
       await createVersion(temporary, content, mode);
-      await place(temporary, entry, mode);
+      await place(temporary, entry, mode, check);
     } catch (error) {
       await unlink(temporary).catch(nullIfMissing);
       throw error;
@@ -55,7 +58,7 @@ async function withPlace(workspace: string, path: string, write: (entry: Workspa
   if ((await withEntry(workspace, normalizePath(path), { follows: "none", createsFolders: true }, write)) === null) throw notFolder();
 }
 
-async function place(source: string, { folder, location, facts }: WorkspaceEntry, mode: FileMode | undefined): Promise<void> {
+async function place(source: string, { folder, location, facts }: WorkspaceEntry, mode: FileMode | undefined, check?: Check): Promise<void> {
   if (mode !== "link") {
     // `chmod` would follow a link that has taken the place of the file.
     const file = await open(source, READ_ENTRY);
@@ -66,6 +69,7 @@ async function place(source: string, { folder, location, facts }: WorkspaceEntry
     }
   }
   await whenNotHeld();
+  check?.(await lstat(location).catch(nullIfMissing));
   folder.assertInPlace();
   await rename(source, location);
 }

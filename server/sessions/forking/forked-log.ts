@@ -1,9 +1,9 @@
-import type { DurableEvent, FileChanged, FileRestored } from "../../../generated/gateway/types.ts";
+import type { DurableEvent, FileChanged, FileRestored, FileSaved } from "../../../generated/gateway/types.ts";
 import { addEvent, type CountedEvent, EMPTY_TOTALS, isCounted, type SessionTotals } from "../../core/storage/session-totals.ts";
 import { absentPaths } from "../git/checkpoint.ts";
 import { type ReadTurn, trackTurn } from "../state/open-turn.ts";
 
-export type FileEvent = FileChanged | FileRestored;
+export type FileEvent = FileChanged | FileRestored | FileSaved;
 
 /** The checkpoint that a workspace had last, and the paths that it does not describe. */
 export interface NewestCheckpoint {
@@ -37,7 +37,7 @@ export class ForkedLog {
     if (isCounted(event.type)) this.totals = addEvent(this.totals, event as CountedEvent);
     this.openTurn = trackTurn(this.openTurn, event);
     if (event.type === "turn_started") this.turnIds.push(event.turnId);
-    if (event.type === "file_changed" || event.type === "file_restored") {
+    if (event.type === "file_changed" || event.type === "file_restored" || event.type === "file_saved") {
       this.files.push(event);
       this.newest?.changed.add(event.path);
     }

@@ -53,17 +53,17 @@ const CHANGED = `
   WITH earlier AS (
       SELECT json ->> '$.path' AS path, iif(json ->> '$.change' = 'deleted', NULL, json ->> '$.hash') AS hash, json ->> '$.size' AS size,
         json ->> '$.mode' AS mode, max(seq)
-      FROM events WHERE seq <= ? AND type IN ('file_changed', 'file_restored') GROUP BY json ->> '$.path'),
+      FROM events WHERE seq <= ? AND type IN ('file_changed', 'file_restored', 'file_saved') GROUP BY json ->> '$.path'),
     later AS (
       SELECT json ->> '$.path' AS path, type, json, min(seq)
-      FROM events WHERE seq > ? AND type IN ('file_changed', 'file_restored') GROUP BY json ->> '$.path')
+      FROM events WHERE seq > ? AND type IN ('file_changed', 'file_restored', 'file_saved') GROUP BY json ->> '$.path')
   SELECT path, iif(files.deleted, NULL, files.hash) AS newest,
     coalesce(json ->> '$.baseline.hash', iif(json ->> '$.earlier' IS 'absent', NULL, earlier.hash)) AS hash,
     coalesce(json ->> '$.baseline.size', earlier.size, 0) AS size,
     iif(json ->> '$.baseline.hash' IS NULL, earlier.mode, json ->> '$.baseline.mode') AS mode,
     (SELECT last.json ->> '$.mode' FROM file_iterations AS version JOIN events AS last USING (seq)
       WHERE version.path = files.path AND version.iteration = files.iteration) AS newestMode,
-    CASE WHEN json ->> '$.change' <> 'created' THEN 'unknown' WHEN type = 'file_restored' THEN 'absent' ELSE json ->> '$.earlier' END
+    CASE WHEN json ->> '$.change' <> 'created' THEN 'unknown' WHEN type <> 'file_changed' THEN 'absent' ELSE json ->> '$.earlier' END
       AS earlier,
     json ->> '$.hash' AS firstHash, json ->> '$.size' AS firstSize, json ->> '$.mode' AS firstMode
   FROM later JOIN files USING (path) LEFT JOIN earlier USING (path) ORDER BY path`;
@@ -83,7 +83,8 @@ const MARKS = `
   SELECT min(seq) AS seq, json ->> '$.turnId' AS turnId, json ->> '$.checkpoint' AS checkpoint,
     CASE type WHEN 'checkpoint.created' THEN json ->> '$.moment' WHEN 'checkpoint.failed' THEN 'failed' ELSE 'change' END AS kind
   FROM events
-  WHERE seq > ? AND type IN ('checkpoint.created', 'checkpoint.failed', 'file_changed', 'file_restored', 'files_skipped', 'turn_error')
+  WHERE seq > ?
+    AND type IN ('checkpoint.created', 'checkpoint.failed', 'file_changed', 'file_restored', 'file_saved', 'files_skipped', 'turn_error')
     AND (type <> 'turn_error' OR json ->> '$.code' = 'GATEWAY_RESTARTED') AND kind <> 'other'
   GROUP BY kind ORDER BY 1`;
 

@@ -93,6 +93,11 @@ export default {
     SessionQueue: queued,
     "SessionSettings.update": async (tenant) => ({ ...(await running(tenant)), body: { modeId: "auto" } }),
     SessionFiles: written,
+    "SessionFiles.save": async (tenant) => ({
+      ...(await written(tenant)),
+      headers: { "if-match": "*" },
+      body: new Blob(["two"], { type: "application/octet-stream" }),
+    }),
     "SessionFiles.list": ended,
     Activity: running,
   },

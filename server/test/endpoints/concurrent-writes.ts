@@ -18,8 +18,9 @@ export function withHeaders(request: EndpointRequest, headers: Readonly<Record<s
 }
 
 /** Reads the resource that a request changes. */
-export async function readResource(tenant: TestTenant, { endpoint, path }: EndpointRequest): Promise<Answer & { etag: string }> {
-  const answer = await tenant.send({ endpoint: endpointAt("GET", endpoint.path) ?? expect.fail(`${endpoint.key} has no GET.`), path });
+export async function readResource(tenant: TestTenant, { endpoint, path, query = {} }: EndpointRequest): Promise<Answer & { etag: string }> {
+  const read = endpointAt("GET", endpoint.path) ?? expect.fail(`${endpoint.key} has no GET.`);
+  const answer = await tenant.send({ endpoint: read, path, query });
   return { ...answer, etag: answer.headers.get("etag") ?? "" };
 }
 

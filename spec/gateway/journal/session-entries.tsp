@@ -43,6 +43,12 @@ model SessionEntries {
     iteration: Iteration;
   };
 
+  /** A user saved a file in the workspace. */
+  `session.file_saved`: {
+    /** The new version of the file. */
+    iteration: Iteration;
+  };
+
   /** A user committed files of the workspace. */
   `session.committed`: {
     commit: GitObjectId;

@@ -30,6 +30,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "session.unarchived": "unarchived the session",
   "session.rewound": "rewound the session",
   "session.file_restored": "restored a file in the session",
+  "session.file_saved": "saved a file in the session",
   "session.committed": "committed files in the session",
   "session.delivered": "delivered the work of the session",
   "session.settings_changed": "set the agent's options in the session",

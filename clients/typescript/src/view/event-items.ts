@@ -22,6 +22,7 @@ type EventWithoutItems = Extract<
       | "settings.updated"
       | "queue.updated"
       | "file_restored"
+      | "file_saved"
       | `checkpoint.${string}`
       | `commit.${string}`
       | "pull_request.updated"

@@ -12,6 +12,7 @@ import type {
   DurableEvent,
   FileChanged,
   FileRestored,
+  FileSaved,
   FilesSkipped,
   McpServerFailed,
   Media,
@@ -268,13 +269,13 @@ export type NoteEvent =
   | SandboxLimitExceeded
   | SandboxRemoved;
 
-/** A file that was changed once or more, by the agent or because a user restored an earlier version. */
+/** A file that was changed once or more, by the agent or because a user saved it or restored an earlier version. */
 export interface ChangedFile {
   readonly path: string;
   /** The first change. */
-  readonly first: FileChanged | FileRestored;
+  readonly first: FileChanged | FileRestored | FileSaved;
   /** The latest change, which may be the first one. */
-  readonly last: FileChanged | FileRestored;
+  readonly last: FileChanged | FileRestored | FileSaved;
 }
 
 /** The view of a session without events. Start with it. */

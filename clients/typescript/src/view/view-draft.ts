@@ -131,6 +131,7 @@ export class ViewDraft {
         this.#rewind(event);
         return;
       case "file_restored":
+      case "file_saved":
         this.#addFile({ path: event.path, first: event, last: event });
         return;
       case "file_changed":

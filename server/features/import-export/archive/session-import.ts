@@ -119,7 +119,7 @@ class SessionImport {
         if (event.seq !== ++seq) throw new TransferError(`The event has the number ${event.seq} instead of ${seq}.`);
         if (event.ts > LAST_TIME) throw new TransferError("The time of the event is not a valid date.");
         // Forks and restores write to these paths.
-        if (event.type === "file_changed" || event.type === "file_restored") checkRecordedPath(event.path);
+        if (event.type === "file_changed" || event.type === "file_restored" || event.type === "file_saved") checkRecordedPath(event.path);
         if (event.type === "session_rewound" && event.afterSeq >= seq) throw new TransferError("The event rewinds to a later one.");
         append(keepsAuthors || !("userId" in event) || event.userId === SYSTEM_USER ? event : { ...event, userId }, event.ts);
         line = 0;

@@ -14,6 +14,7 @@ const WITHOUT_TURN: ReadonlySet<string> = new Set([
   "commands.updated",
   "settings.updated",
   "file_restored",
+  "file_saved",
   "session_rewound",
 ]);
 
