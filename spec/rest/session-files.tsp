@@ -15,7 +15,7 @@ model FileIterationPage is Page<FileIteration>;
 model WorkspaceFileBytes {
   @statusCode _: 200;
 
-  /** Version of the content. Pass it as `If-Match` to replace exactly this version. */
+  /** Version of the content, for `If-Match`. Up to `fileBytes`, it is the SHA-256 hash of the content in quotes. */
   @header etag: string;
 
   /** Always `attachment`, with the name of the file. */
