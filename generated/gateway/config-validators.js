@@ -6311,20 +6311,20 @@ return errors === 0;
 }
 
 export const JournalData = validate71;
-const schema115 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.committed":{"description":"A user committed files of the workspace.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"description":"A user brought a commit into the repository's folder, or pushed it.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery, as in the event `commit.delivered`.","type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"repository.created":{"description":"A repository was registered.","type":"object","properties":{},"required":[]},"repository.changed":{"description":"A repository was changed.","type":"object","properties":{},"required":[]},"repository.deleted":{"description":"A repository was deleted.","type":"object","properties":{},"required":[]},"pull_request.proposed":{"description":"A commit was proposed in the session's pull request.","type":"object","properties":{"number":{"description":"Number of the pull request within its repository.","type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"description":"Whether the pull request was created, and not updated.","type":"boolean"}},"required":["number","commit","head","base","isNew"]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"description":"A member has created or replaced a personal credential.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"description":"A personal credential was deleted.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"description":"A member has started to sign in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"description":"A member has signed in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"description":"A member has signed out of an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.committed","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","repository.created","repository.changed","repository.deleted","pull_request.proposed","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
+const schema115 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"description":"A user saved a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.committed":{"description":"A user committed files of the workspace.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"description":"A user brought a commit into the repository's folder, or pushed it.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery, as in the event `commit.delivered`.","type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"repository.created":{"description":"A repository was registered.","type":"object","properties":{},"required":[]},"repository.changed":{"description":"A repository was changed.","type":"object","properties":{},"required":[]},"repository.deleted":{"description":"A repository was deleted.","type":"object","properties":{},"required":[]},"pull_request.proposed":{"description":"A commit was proposed in the session's pull request.","type":"object","properties":{"number":{"description":"Number of the pull request within its repository.","type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"description":"Whether the pull request was created, and not updated.","type":"boolean"}},"required":["number","commit","head","base","isNew"]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"description":"A member has created or replaced a personal credential.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"description":"A personal credential was deleted.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"description":"A member has started to sign in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"description":"A member has signed in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"description":"A member has signed out of an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.committed","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","repository.created","repository.changed","repository.deleted","pull_request.proposed","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
 const schema119 = {"description":"ID of a job, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema121 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file.","type":"integer","minimum":1};
-const schema122 = {"description":"Full hash of a commit or tree.","type":"string","pattern":"^[0-9a-f]{40}$"};
-const schema149 = {"description":"Category of a tool, for choosing an icon or applying a policy.","type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
-const schema154 = {"description":"Data of entries about sign-ins.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64}},"required":["signInId"]};
-const schema164 = {"description":"SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits.","type":"string","pattern":"^[0-9a-f]{64}$"};
-const schema165 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
-const schema172 = {"description":"Name of a branch or tag.","type":"string","minLength":1,"maxLength":250,"pattern":"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"};
-const schema174 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
-const schema179 = {"description":"Name of a key that encrypts secrets.","type":"string","minLength":1,"maxLength":64};
-const schema192 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema193 = {"description":"Cause of a run: a trigger, or a user who has started it.","type":"string","enum":["schedule","interval","event","webhook","user"]};
-const schema204 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema121 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file.","type":"integer","minimum":1};
+const schema123 = {"description":"Full hash of a commit or tree.","type":"string","pattern":"^[0-9a-f]{40}$"};
+const schema150 = {"description":"Category of a tool, for choosing an icon or applying a policy.","type":"string","enum":["read","edit","delete","move","search","execute","think","fetch","switch_mode","other"]};
+const schema155 = {"description":"Data of entries about sign-ins.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64}},"required":["signInId"]};
+const schema165 = {"description":"SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits.","type":"string","pattern":"^[0-9a-f]{64}$"};
+const schema166 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
+const schema173 = {"description":"Name of a branch or tag.","type":"string","minLength":1,"maxLength":250,"pattern":"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"};
+const schema175 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema180 = {"description":"Name of a key that encrypts secrets.","type":"string","minLength":1,"maxLength":64};
+const schema193 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema194 = {"description":"Cause of a run: a trigger, or a user who has started it.","type":"string","enum":["schedule","interval","event","webhook","user"]};
+const schema205 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const pattern47 = new RegExp("^[0-9a-f]{40}$");
 const pattern64 = new RegExp("^[0-9a-f]{64}$");
 const pattern65 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$");
@@ -6552,7 +6552,7 @@ validate72.errors = vErrors;
 return errors === 0;
 }
 
-const schema142 = {"description":"Data of entries about questions and permission requests.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"}},"required":["turnId","requestId"]};
+const schema143 = {"description":"Data of entries about questions and permission requests.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"}},"required":["turnId","requestId"]};
 
 function validate77(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6629,8 +6629,8 @@ validate77.errors = vErrors;
 return errors === 0;
 }
 
-const schema152 = {"description":"Data of entries about members.","type":"object","properties":{"role":{"description":"Role after the change.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["role"]};
-const schema153 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const schema153 = {"description":"Data of entries about members.","type":"object","properties":{"role":{"description":"Role after the change.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["role"]};
+const schema154 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
 const pattern62 = new RegExp("^[a-z][a-z0-9_-]*$");
 
 function validate79(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -6683,7 +6683,7 @@ validate79.errors = vErrors;
 return errors === 0;
 }
 
-const schema155 = {"description":"Data of the entry about an accepted invitation.","type":"object","properties":{"userId":{"description":"User who became a member.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role of the new member.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"]};
+const schema156 = {"description":"Data of the entry about an accepted invitation.","type":"object","properties":{"userId":{"description":"User who became a member.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role of the new member.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["userId","role"]};
 
 function validate84(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6769,7 +6769,7 @@ validate84.errors = vErrors;
 return errors === 0;
 }
 
-const schema158 = {"description":"Data of entries about data in the configuration store.","type":"object","properties":{"version":{"description":"Version after the change; 1 if the data is new.","$ref":"spec://protocol/#/$defs/Count"},"revision":{"description":"Revision of the configuration store.","$ref":"spec://protocol/#/$defs/Count"}},"required":["version","revision"]};
+const schema159 = {"description":"Data of entries about data in the configuration store.","type":"object","properties":{"version":{"description":"Version after the change; 1 if the data is new.","$ref":"spec://protocol/#/$defs/Count"},"revision":{"description":"Revision of the configuration store.","$ref":"spec://protocol/#/$defs/Count"}},"required":["version","revision"]};
 
 function validate86(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6837,8 +6837,8 @@ validate86.errors = vErrors;
 return errors === 0;
 }
 
-const schema169 = {"description":"Data of entries about a notification.","type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"]};
-const schema170 = {"description":"ID of an item of an inbox, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema170 = {"description":"Data of entries about a notification.","type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"]};
+const schema171 = {"description":"ID of an item of an inbox, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate97(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -6881,8 +6881,8 @@ validate97.errors = vErrors;
 return errors === 0;
 }
 
-const schema176 = {"description":"Data of entries about jobs.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"},"userId":{"description":"User on whose behalf the job runs.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type"]};
-const schema177 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
+const schema177 = {"description":"Data of entries about jobs.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"},"userId":{"description":"User on whose behalf the job runs.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type"]};
+const schema178 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
 const pattern74 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$");
 
 function validate102(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -6957,10 +6957,10 @@ validate102.errors = vErrors;
 return errors === 0;
 }
 
-const schema186 = {"description":"Data of entries about issues and pull requests.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"$ref":"spec://protocol/#/$defs/GithubNumber"}},"required":["owner","repository","number"]};
-const schema187 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
-const schema188 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
-const schema189 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
+const schema187 = {"description":"Data of entries about issues and pull requests.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"$ref":"spec://protocol/#/$defs/GithubNumber"}},"required":["owner","repository","number"]};
+const schema188 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema189 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
+const schema190 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
 const pattern81 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
 
 function validate108(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -7076,7 +7076,7 @@ validate108.errors = vErrors;
 return errors === 0;
 }
 
-const schema194 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
+const schema195 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
 
 function validate112(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7119,8 +7119,8 @@ validate112.errors = vErrors;
 return errors === 0;
 }
 
-const schema199 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"]};
-const schema200 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
+const schema200 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"]};
+const schema201 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
 
 function validate117(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7141,7 +7141,7 @@ validate117.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://prot
 return false;
 }
 if(!(((data0 === "tenant") || (data0 === "sessions")) || (data0 === "session"))){
-validate117.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema200.enum},message:"must be equal to one of the allowed values"}];
+validate117.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema201.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -7186,7 +7186,7 @@ validate117.errors = vErrors;
 return errors === 0;
 }
 
-const schema202 = {"description":"Data of entries about completed exports and imports.","type":"object","properties":{"errors":{"description":"Number of problems with the severity `error`.","$ref":"spec://protocol/#/$defs/Count"}},"required":["errors"]};
+const schema203 = {"description":"Data of entries about completed exports and imports.","type":"object","properties":{"errors":{"description":"Number of problems with the severity `error`.","$ref":"spec://protocol/#/$defs/Count"}},"required":["errors"]};
 
 function validate119(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7234,7 +7234,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate71.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -7548,23 +7548,63 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["session.committed"] !== undefined){
-let data14 = data["session.committed"];
+if(data["session.file_saved"] !== undefined){
+let data14 = data["session.file_saved"];
 const _errs35 = errors;
 if(errors === _errs35){
 if(data14 && typeof data14 == "object" && !Array.isArray(data14)){
 let missing5;
-if((data14.commit === undefined) && (missing5 = "commit")){
-validate71.errors = [{instancePath:instancePath+"/session.committed",schemaPath:"#/properties/session.committed/required",keyword:"required",params:{missingProperty: missing5},message:"must have required property '"+missing5+"'"}];
+if((data14.iteration === undefined) && (missing5 = "iteration")){
+validate71.errors = [{instancePath:instancePath+"/session.file_saved",schemaPath:"#/properties/session.file_saved/required",keyword:"required",params:{missingProperty: missing5},message:"must have required property '"+missing5+"'"}];
 return false;
 }
 else {
-if(data14.commit !== undefined){
-let data15 = data14.commit;
+if(data14.iteration !== undefined){
+let data15 = data14.iteration;
 const _errs38 = errors;
+if(!(((typeof data15 == "number") && (!(data15 % 1) && !isNaN(data15))) && (isFinite(data15)))){
+validate71.errors = [{instancePath:instancePath+"/session.file_saved/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
 if(errors === _errs38){
-if(typeof data15 === "string"){
-if(!pattern47.test(data15)){
+if((typeof data15 == "number") && (isFinite(data15))){
+if(data15 < 1 || isNaN(data15)){
+validate71.errors = [{instancePath:instancePath+"/session.file_saved/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate71.errors = [{instancePath:instancePath+"/session.file_saved",schemaPath:"#/properties/session.file_saved/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs35 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["session.committed"] !== undefined){
+let data16 = data["session.committed"];
+const _errs40 = errors;
+if(errors === _errs40){
+if(data16 && typeof data16 == "object" && !Array.isArray(data16)){
+let missing6;
+if((data16.commit === undefined) && (missing6 = "commit")){
+validate71.errors = [{instancePath:instancePath+"/session.committed",schemaPath:"#/properties/session.committed/required",keyword:"required",params:{missingProperty: missing6},message:"must have required property '"+missing6+"'"}];
+return false;
+}
+else {
+if(data16.commit !== undefined){
+let data17 = data16.commit;
+const _errs43 = errors;
+if(errors === _errs43){
+if(typeof data17 === "string"){
+if(!pattern47.test(data17)){
 validate71.errors = [{instancePath:instancePath+"/session.committed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -7582,30 +7622,30 @@ validate71.errors = [{instancePath:instancePath+"/session.committed",schemaPath:
 return false;
 }
 }
-var valid0 = _errs35 === errors;
+var valid0 = _errs40 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.delivered"] !== undefined){
-let data16 = data["session.delivered"];
-const _errs40 = errors;
-if(errors === _errs40){
-if(data16 && typeof data16 == "object" && !Array.isArray(data16)){
-let missing6;
-if(((data16.commit === undefined) && (missing6 = "commit")) || ((data16.how === undefined) && (missing6 = "how"))){
-validate71.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/required",keyword:"required",params:{missingProperty: missing6},message:"must have required property '"+missing6+"'"}];
+let data18 = data["session.delivered"];
+const _errs45 = errors;
+if(errors === _errs45){
+if(data18 && typeof data18 == "object" && !Array.isArray(data18)){
+let missing7;
+if(((data18.commit === undefined) && (missing7 = "commit")) || ((data18.how === undefined) && (missing7 = "how"))){
+validate71.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:"#/properties/session.delivered/required",keyword:"required",params:{missingProperty: missing7},message:"must have required property '"+missing7+"'"}];
 return false;
 }
 else {
-if(data16.commit !== undefined){
-let data17 = data16.commit;
-const _errs42 = errors;
-const _errs43 = errors;
-if(errors === _errs43){
-if(typeof data17 === "string"){
-if(!pattern47.test(data17)){
+if(data18.commit !== undefined){
+let data19 = data18.commit;
+const _errs47 = errors;
+const _errs48 = errors;
+if(errors === _errs48){
+if(typeof data19 === "string"){
+if(!pattern47.test(data19)){
 validate71.errors = [{instancePath:instancePath+"/session.delivered/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -7615,27 +7655,27 @@ validate71.errors = [{instancePath:instancePath+"/session.delivered/commit",sche
 return false;
 }
 }
-var valid13 = _errs42 === errors;
+var valid15 = _errs47 === errors;
 }
 else {
-var valid13 = true;
+var valid15 = true;
 }
-if(valid13){
-if(data16.how !== undefined){
-let data18 = data16.how;
-const _errs45 = errors;
-if(typeof data18 !== "string"){
+if(valid15){
+if(data18.how !== undefined){
+let data20 = data18.how;
+const _errs50 = errors;
+if(typeof data20 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data18 === "branch") || (data18 === "merge")) || (data18 === "apply")) || (data18 === "push"))){
+if(!((((data20 === "branch") || (data20 === "merge")) || (data20 === "apply")) || (data20 === "push"))){
 validate71.errors = [{instancePath:instancePath+"/session.delivered/how",schemaPath:"#/properties/session.delivered/properties/how/enum",keyword:"enum",params:{allowedValues: schema115.properties["session.delivered"].properties.how.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid13 = _errs45 === errors;
+var valid15 = _errs50 === errors;
 }
 else {
-var valid13 = true;
+var valid15 = true;
 }
 }
 }
@@ -7645,42 +7685,42 @@ validate71.errors = [{instancePath:instancePath+"/session.delivered",schemaPath:
 return false;
 }
 }
-var valid0 = _errs40 === errors;
+var valid0 = _errs45 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.settings_changed"] !== undefined){
-let data19 = data["session.settings_changed"];
-const _errs47 = errors;
-if(errors === _errs47){
-if(!(data19 && typeof data19 == "object" && !Array.isArray(data19))){
+let data21 = data["session.settings_changed"];
+const _errs52 = errors;
+if(errors === _errs52){
+if(!(data21 && typeof data21 == "object" && !Array.isArray(data21))){
 validate71.errors = [{instancePath:instancePath+"/session.settings_changed",schemaPath:"#/properties/session.settings_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs47 === errors;
+var valid0 = _errs52 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["session.queue_changed"] !== undefined){
-let data20 = data["session.queue_changed"];
-const _errs49 = errors;
-if(errors === _errs49){
-if(data20 && typeof data20 == "object" && !Array.isArray(data20)){
-if(data20.turnId !== undefined){
-let data21 = data20.turnId;
-const _errs51 = errors;
-const _errs52 = errors;
-if(typeof data21 === "string"){
-func3(data21, data20, "turnId");
+let data22 = data["session.queue_changed"];
+const _errs54 = errors;
+if(errors === _errs54){
+if(data22 && typeof data22 == "object" && !Array.isArray(data22)){
+if(data22.turnId !== undefined){
+let data23 = data22.turnId;
+const _errs56 = errors;
+const _errs57 = errors;
+if(typeof data23 === "string"){
+func3(data23, data22, "turnId");
 }
-if(errors === _errs52){
-if(typeof data21 === "string"){
-if(!pattern0.test(data21)){
+if(errors === _errs57){
+if(typeof data23 === "string"){
+if(!pattern0.test(data23)){
 validate71.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7690,32 +7730,32 @@ validate71.errors = [{instancePath:instancePath+"/session.queue_changed/turnId",
 return false;
 }
 }
-var valid15 = _errs51 === errors;
+var valid17 = _errs56 === errors;
 }
 else {
-var valid15 = true;
+var valid17 = true;
 }
-if(valid15){
-if(data20.textLength !== undefined){
-let data22 = data20.textLength;
-const _errs54 = errors;
-const _errs55 = errors;
-if(!(((typeof data22 == "number") && (!(data22 % 1) && !isNaN(data22))) && (isFinite(data22)))){
+if(valid17){
+if(data22.textLength !== undefined){
+let data24 = data22.textLength;
+const _errs59 = errors;
+const _errs60 = errors;
+if(!(((typeof data24 == "number") && (!(data24 % 1) && !isNaN(data24))) && (isFinite(data24)))){
 validate71.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs55){
-if((typeof data22 == "number") && (isFinite(data22))){
-if(data22 < 0 || isNaN(data22)){
+if(errors === _errs60){
+if((typeof data24 == "number") && (isFinite(data24))){
+if(data24 < 0 || isNaN(data24)){
 validate71.errors = [{instancePath:instancePath+"/session.queue_changed/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid15 = _errs54 === errors;
+var valid17 = _errs59 === errors;
 }
 else {
-var valid15 = true;
+var valid17 = true;
 }
 }
 }
@@ -7724,33 +7764,33 @@ validate71.errors = [{instancePath:instancePath+"/session.queue_changed",schemaP
 return false;
 }
 }
-var valid0 = _errs49 === errors;
+var valid0 = _errs54 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.started"] !== undefined){
-let data23 = data["turn.started"];
-const _errs57 = errors;
-if(errors === _errs57){
-if(data23 && typeof data23 == "object" && !Array.isArray(data23)){
-let missing7;
-if(((data23.turnId === undefined) && (missing7 = "turnId")) || ((data23.textLength === undefined) && (missing7 = "textLength"))){
-validate71.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing7},message:"must have required property '"+missing7+"'"}];
+let data25 = data["turn.started"];
+const _errs62 = errors;
+if(errors === _errs62){
+if(data25 && typeof data25 == "object" && !Array.isArray(data25)){
+let missing8;
+if(((data25.turnId === undefined) && (missing8 = "turnId")) || ((data25.textLength === undefined) && (missing8 = "textLength"))){
+validate71.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/properties/turn.started/required",keyword:"required",params:{missingProperty: missing8},message:"must have required property '"+missing8+"'"}];
 return false;
 }
 else {
-if(data23.turnId !== undefined){
-let data24 = data23.turnId;
-const _errs59 = errors;
-const _errs60 = errors;
-if(typeof data24 === "string"){
-func3(data24, data23, "turnId");
+if(data25.turnId !== undefined){
+let data26 = data25.turnId;
+const _errs64 = errors;
+const _errs65 = errors;
+if(typeof data26 === "string"){
+func3(data26, data25, "turnId");
 }
-if(errors === _errs60){
-if(typeof data24 === "string"){
-if(!pattern0.test(data24)){
+if(errors === _errs65){
+if(typeof data26 === "string"){
+if(!pattern0.test(data26)){
 validate71.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7760,32 +7800,32 @@ validate71.errors = [{instancePath:instancePath+"/turn.started/turnId",schemaPat
 return false;
 }
 }
-var valid18 = _errs59 === errors;
+var valid20 = _errs64 === errors;
 }
 else {
-var valid18 = true;
+var valid20 = true;
 }
-if(valid18){
-if(data23.textLength !== undefined){
-let data25 = data23.textLength;
-const _errs62 = errors;
-const _errs63 = errors;
-if(!(((typeof data25 == "number") && (!(data25 % 1) && !isNaN(data25))) && (isFinite(data25)))){
+if(valid20){
+if(data25.textLength !== undefined){
+let data27 = data25.textLength;
+const _errs67 = errors;
+const _errs68 = errors;
+if(!(((typeof data27 == "number") && (!(data27 % 1) && !isNaN(data27))) && (isFinite(data27)))){
 validate71.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs63){
-if((typeof data25 == "number") && (isFinite(data25))){
-if(data25 < 0 || isNaN(data25)){
+if(errors === _errs68){
+if((typeof data27 == "number") && (isFinite(data27))){
+if(data27 < 0 || isNaN(data27)){
 validate71.errors = [{instancePath:instancePath+"/turn.started/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid18 = _errs62 === errors;
+var valid20 = _errs67 === errors;
 }
 else {
-var valid18 = true;
+var valid20 = true;
 }
 }
 }
@@ -7795,33 +7835,33 @@ validate71.errors = [{instancePath:instancePath+"/turn.started",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs57 === errors;
+var valid0 = _errs62 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.steered"] !== undefined){
-let data26 = data["turn.steered"];
-const _errs65 = errors;
-if(errors === _errs65){
-if(data26 && typeof data26 == "object" && !Array.isArray(data26)){
-let missing8;
-if(((data26.turnId === undefined) && (missing8 = "turnId")) || ((data26.textLength === undefined) && (missing8 = "textLength"))){
-validate71.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing8},message:"must have required property '"+missing8+"'"}];
+let data28 = data["turn.steered"];
+const _errs70 = errors;
+if(errors === _errs70){
+if(data28 && typeof data28 == "object" && !Array.isArray(data28)){
+let missing9;
+if(((data28.turnId === undefined) && (missing9 = "turnId")) || ((data28.textLength === undefined) && (missing9 = "textLength"))){
+validate71.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/properties/turn.steered/required",keyword:"required",params:{missingProperty: missing9},message:"must have required property '"+missing9+"'"}];
 return false;
 }
 else {
-if(data26.turnId !== undefined){
-let data27 = data26.turnId;
-const _errs67 = errors;
-const _errs68 = errors;
-if(typeof data27 === "string"){
-func3(data27, data26, "turnId");
+if(data28.turnId !== undefined){
+let data29 = data28.turnId;
+const _errs72 = errors;
+const _errs73 = errors;
+if(typeof data29 === "string"){
+func3(data29, data28, "turnId");
 }
-if(errors === _errs68){
-if(typeof data27 === "string"){
-if(!pattern0.test(data27)){
+if(errors === _errs73){
+if(typeof data29 === "string"){
+if(!pattern0.test(data29)){
 validate71.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7831,32 +7871,32 @@ validate71.errors = [{instancePath:instancePath+"/turn.steered/turnId",schemaPat
 return false;
 }
 }
-var valid21 = _errs67 === errors;
+var valid23 = _errs72 === errors;
 }
 else {
-var valid21 = true;
+var valid23 = true;
 }
-if(valid21){
-if(data26.textLength !== undefined){
-let data28 = data26.textLength;
-const _errs70 = errors;
-const _errs71 = errors;
-if(!(((typeof data28 == "number") && (!(data28 % 1) && !isNaN(data28))) && (isFinite(data28)))){
+if(valid23){
+if(data28.textLength !== undefined){
+let data30 = data28.textLength;
+const _errs75 = errors;
+const _errs76 = errors;
+if(!(((typeof data30 == "number") && (!(data30 % 1) && !isNaN(data30))) && (isFinite(data30)))){
 validate71.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs71){
-if((typeof data28 == "number") && (isFinite(data28))){
-if(data28 < 0 || isNaN(data28)){
+if(errors === _errs76){
+if((typeof data30 == "number") && (isFinite(data30))){
+if(data30 < 0 || isNaN(data30)){
 validate71.errors = [{instancePath:instancePath+"/turn.steered/textLength",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid21 = _errs70 === errors;
+var valid23 = _errs75 === errors;
 }
 else {
-var valid21 = true;
+var valid23 = true;
 }
 }
 }
@@ -7866,33 +7906,33 @@ validate71.errors = [{instancePath:instancePath+"/turn.steered",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs65 === errors;
+var valid0 = _errs70 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.completed"] !== undefined){
-let data29 = data["turn.completed"];
-const _errs73 = errors;
-if(errors === _errs73){
-if(data29 && typeof data29 == "object" && !Array.isArray(data29)){
-let missing9;
-if((((data29.turnId === undefined) && (missing9 = "turnId")) || ((data29.stopReason === undefined) && (missing9 = "stopReason"))) || ((data29.usage === undefined) && (missing9 = "usage"))){
-validate71.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing9},message:"must have required property '"+missing9+"'"}];
+let data31 = data["turn.completed"];
+const _errs78 = errors;
+if(errors === _errs78){
+if(data31 && typeof data31 == "object" && !Array.isArray(data31)){
+let missing10;
+if((((data31.turnId === undefined) && (missing10 = "turnId")) || ((data31.stopReason === undefined) && (missing10 = "stopReason"))) || ((data31.usage === undefined) && (missing10 = "usage"))){
+validate71.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/properties/turn.completed/required",keyword:"required",params:{missingProperty: missing10},message:"must have required property '"+missing10+"'"}];
 return false;
 }
 else {
-if(data29.turnId !== undefined){
-let data30 = data29.turnId;
-const _errs75 = errors;
-const _errs76 = errors;
-if(typeof data30 === "string"){
-func3(data30, data29, "turnId");
+if(data31.turnId !== undefined){
+let data32 = data31.turnId;
+const _errs80 = errors;
+const _errs81 = errors;
+if(typeof data32 === "string"){
+func3(data32, data31, "turnId");
 }
-if(errors === _errs76){
-if(typeof data30 === "string"){
-if(!pattern0.test(data30)){
+if(errors === _errs81){
+if(typeof data32 === "string"){
+if(!pattern0.test(data32)){
 validate71.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7902,39 +7942,39 @@ validate71.errors = [{instancePath:instancePath+"/turn.completed/turnId",schemaP
 return false;
 }
 }
-var valid24 = _errs75 === errors;
+var valid26 = _errs80 === errors;
 }
 else {
-var valid24 = true;
+var valid26 = true;
 }
-if(valid24){
-if(data29.stopReason !== undefined){
-let data31 = data29.stopReason;
-const _errs78 = errors;
-if(typeof data31 !== "string"){
+if(valid26){
+if(data31.stopReason !== undefined){
+let data33 = data31.stopReason;
+const _errs83 = errors;
+if(typeof data33 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((data31 === "end_turn") || (data31 === "max_tokens")) || (data31 === "max_turn_requests")) || (data31 === "refusal"))){
+if(!((((data33 === "end_turn") || (data33 === "max_tokens")) || (data33 === "max_turn_requests")) || (data33 === "refusal"))){
 validate71.errors = [{instancePath:instancePath+"/turn.completed/stopReason",schemaPath:"#/properties/turn.completed/properties/stopReason/enum",keyword:"enum",params:{allowedValues: schema115.properties["turn.completed"].properties.stopReason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid24 = _errs78 === errors;
+var valid26 = _errs83 === errors;
 }
 else {
-var valid24 = true;
+var valid26 = true;
 }
-if(valid24){
-if(data29.usage !== undefined){
-const _errs80 = errors;
-if(!(validate72(data29.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data29,parentDataProperty:"usage",rootData}))){
+if(valid26){
+if(data31.usage !== undefined){
+const _errs85 = errors;
+if(!(validate72(data31.usage, {instancePath:instancePath+"/turn.completed/usage",parentData:data31,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
 errors = vErrors.length;
 }
-var valid24 = _errs80 === errors;
+var valid26 = _errs85 === errors;
 }
 else {
-var valid24 = true;
+var valid26 = true;
 }
 }
 }
@@ -7945,33 +7985,33 @@ validate71.errors = [{instancePath:instancePath+"/turn.completed",schemaPath:"#/
 return false;
 }
 }
-var valid0 = _errs73 === errors;
+var valid0 = _errs78 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.stopped"] !== undefined){
-let data33 = data["turn.stopped"];
-const _errs81 = errors;
-if(errors === _errs81){
-if(data33 && typeof data33 == "object" && !Array.isArray(data33)){
-let missing10;
-if(((data33.turnId === undefined) && (missing10 = "turnId")) || ((data33.usage === undefined) && (missing10 = "usage"))){
-validate71.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing10},message:"must have required property '"+missing10+"'"}];
+let data35 = data["turn.stopped"];
+const _errs86 = errors;
+if(errors === _errs86){
+if(data35 && typeof data35 == "object" && !Array.isArray(data35)){
+let missing11;
+if(((data35.turnId === undefined) && (missing11 = "turnId")) || ((data35.usage === undefined) && (missing11 = "usage"))){
+validate71.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/properties/turn.stopped/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
 return false;
 }
 else {
-if(data33.turnId !== undefined){
-let data34 = data33.turnId;
-const _errs83 = errors;
-const _errs84 = errors;
-if(typeof data34 === "string"){
-func3(data34, data33, "turnId");
+if(data35.turnId !== undefined){
+let data36 = data35.turnId;
+const _errs88 = errors;
+const _errs89 = errors;
+if(typeof data36 === "string"){
+func3(data36, data35, "turnId");
 }
-if(errors === _errs84){
-if(typeof data34 === "string"){
-if(!pattern0.test(data34)){
+if(errors === _errs89){
+if(typeof data36 === "string"){
+if(!pattern0.test(data36)){
 validate71.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -7981,22 +8021,22 @@ validate71.errors = [{instancePath:instancePath+"/turn.stopped/turnId",schemaPat
 return false;
 }
 }
-var valid26 = _errs83 === errors;
+var valid28 = _errs88 === errors;
 }
 else {
-var valid26 = true;
+var valid28 = true;
 }
-if(valid26){
-if(data33.usage !== undefined){
-const _errs86 = errors;
-if(!(validate72(data33.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data33,parentDataProperty:"usage",rootData}))){
+if(valid28){
+if(data35.usage !== undefined){
+const _errs91 = errors;
+if(!(validate72(data35.usage, {instancePath:instancePath+"/turn.stopped/usage",parentData:data35,parentDataProperty:"usage",rootData}))){
 vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
 errors = vErrors.length;
 }
-var valid26 = _errs86 === errors;
+var valid28 = _errs91 === errors;
 }
 else {
-var valid26 = true;
+var valid28 = true;
 }
 }
 }
@@ -8006,32 +8046,32 @@ validate71.errors = [{instancePath:instancePath+"/turn.stopped",schemaPath:"#/pr
 return false;
 }
 }
-var valid0 = _errs81 === errors;
+var valid0 = _errs86 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.withdrawn"] !== undefined){
-let data36 = data["turn.withdrawn"];
-const _errs87 = errors;
-if(errors === _errs87){
-if(data36 && typeof data36 == "object" && !Array.isArray(data36)){
-let missing11;
-if((data36.turnId === undefined) && (missing11 = "turnId")){
-validate71.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing11},message:"must have required property '"+missing11+"'"}];
+let data38 = data["turn.withdrawn"];
+const _errs92 = errors;
+if(errors === _errs92){
+if(data38 && typeof data38 == "object" && !Array.isArray(data38)){
+let missing12;
+if((data38.turnId === undefined) && (missing12 = "turnId")){
+validate71.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/properties/turn.withdrawn/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
 return false;
 }
 else {
-if(data36.turnId !== undefined){
-let data37 = data36.turnId;
-const _errs90 = errors;
-if(typeof data37 === "string"){
-func3(data37, data36, "turnId");
+if(data38.turnId !== undefined){
+let data39 = data38.turnId;
+const _errs95 = errors;
+if(typeof data39 === "string"){
+func3(data39, data38, "turnId");
 }
-if(errors === _errs90){
-if(typeof data37 === "string"){
-if(!pattern0.test(data37)){
+if(errors === _errs95){
+if(typeof data39 === "string"){
+if(!pattern0.test(data39)){
 validate71.errors = [{instancePath:instancePath+"/turn.withdrawn/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -8049,33 +8089,33 @@ validate71.errors = [{instancePath:instancePath+"/turn.withdrawn",schemaPath:"#/
 return false;
 }
 }
-var valid0 = _errs87 === errors;
+var valid0 = _errs92 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["turn.failed"] !== undefined){
-let data38 = data["turn.failed"];
-const _errs92 = errors;
-if(errors === _errs92){
-if(data38 && typeof data38 == "object" && !Array.isArray(data38)){
-let missing12;
-if(((data38.turnId === undefined) && (missing12 = "turnId")) || ((data38.code === undefined) && (missing12 = "code"))){
-validate71.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing12},message:"must have required property '"+missing12+"'"}];
+let data40 = data["turn.failed"];
+const _errs97 = errors;
+if(errors === _errs97){
+if(data40 && typeof data40 == "object" && !Array.isArray(data40)){
+let missing13;
+if(((data40.turnId === undefined) && (missing13 = "turnId")) || ((data40.code === undefined) && (missing13 = "code"))){
+validate71.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/properties/turn.failed/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
 return false;
 }
 else {
-if(data38.turnId !== undefined){
-let data39 = data38.turnId;
-const _errs94 = errors;
-const _errs95 = errors;
-if(typeof data39 === "string"){
-func3(data39, data38, "turnId");
+if(data40.turnId !== undefined){
+let data41 = data40.turnId;
+const _errs99 = errors;
+const _errs100 = errors;
+if(typeof data41 === "string"){
+func3(data41, data40, "turnId");
 }
-if(errors === _errs95){
-if(typeof data39 === "string"){
-if(!pattern0.test(data39)){
+if(errors === _errs100){
+if(typeof data41 === "string"){
+if(!pattern0.test(data41)){
 validate71.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -8085,27 +8125,27 @@ validate71.errors = [{instancePath:instancePath+"/turn.failed/turnId",schemaPath
 return false;
 }
 }
-var valid30 = _errs94 === errors;
+var valid32 = _errs99 === errors;
 }
 else {
-var valid30 = true;
+var valid32 = true;
 }
-if(valid30){
-if(data38.code !== undefined){
-let data40 = data38.code;
-const _errs97 = errors;
-if(typeof data40 !== "string"){
+if(valid32){
+if(data40.code !== undefined){
+let data42 = data40.code;
+const _errs102 = errors;
+if(typeof data42 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data40 === "INVALID_JSON") || (data40 === "INVALID_MESSAGE")) || (data40 === "INVALID_REQUEST")) || (data40 === "METHOD_NOT_FOUND")) || (data40 === "REQUEST_CANCELLED")) || (data40 === "MESSAGE_TOO_LARGE")) || (data40 === "UNAUTHENTICATED")) || (data40 === "AUTH_FAILED")) || (data40 === "AUTH_TIMEOUT")) || (data40 === "AUTH_RATE_LIMITED")) || (data40 === "FORBIDDEN")) || (data40 === "STEP_UP_REQUIRED")) || (data40 === "RATE_LIMITED")) || (data40 === "PROTOCOL_VERSION_MISMATCH")) || (data40 === "SESSION_NOT_FOUND")) || (data40 === "SESSION_ARCHIVED")) || (data40 === "INVALID_STATE")) || (data40 === "TURN_IN_PROGRESS")) || (data40 === "NO_ACTIVE_TURN")) || (data40 === "QUESTION_NOT_FOUND")) || (data40 === "FILE_NOT_FOUND")) || (data40 === "ITERATION_NOT_FOUND")) || (data40 === "PATH_OUTSIDE_WORKSPACE")) || (data40 === "FILE_TOO_LARGE")) || (data40 === "RANGE_NOT_SATISFIABLE")) || (data40 === "QUOTA_EXCEEDED")) || (data40 === "UNSUPPORTED_MEDIA_TYPE")) || (data40 === "OBJECTS_UNAVAILABLE")) || (data40 === "QUEUE_FULL")) || (data40 === "TURN_NOT_QUEUED")) || (data40 === "AGENT_NOT_FOUND")) || (data40 === "AGENT_UNAVAILABLE")) || (data40 === "AGENT_FAILED")) || (data40 === "UPSTREAM_TIMEOUT")) || (data40 === "GATEWAY_RESTARTED")) || (data40 === "INSUFFICIENT_CREDITS")) || (data40 === "BUDGET_EXCEEDED")) || (data40 === "ROOM_NOT_FOUND")) || (data40 === "ROOM_EXISTS")) || (data40 === "ROOM_FULL")) || (data40 === "JOIN_DENIED")) || (data40 === "EVENT_NOT_ALLOWED")) || (data40 === "VALIDATION_FAILED")) || (data40 === "MEMBER_NOT_FOUND")) || (data40 === "LAST_OWNER")) || (data40 === "TENANT_SUSPENDED")) || (data40 === "TENANT_ARCHIVED")) || (data40 === "NOT_FOUND")) || (data40 === "CONFLICT")) || (data40 === "VERSION_CONFLICT")) || (data40 === "PRECONDITION_FAILED")) || (data40 === "INTEGRATION_NOT_CONNECTED")) || (data40 === "INTEGRATION_REFUSED")) || (data40 === "INTEGRATION_UNAVAILABLE")) || (data40 === "CONFIG_UNAVAILABLE")) || (data40 === "COMPACTED")) || (data40 === "SLOW_CONSUMER")) || (data40 === "SHUTTING_DOWN")) || (data40 === "OWNER_UNAVAILABLE")) || (data40 === "OUTCOME_UNKNOWN")) || (data40 === "INTERNAL"))){
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data42 === "INVALID_JSON") || (data42 === "INVALID_MESSAGE")) || (data42 === "INVALID_REQUEST")) || (data42 === "METHOD_NOT_FOUND")) || (data42 === "REQUEST_CANCELLED")) || (data42 === "MESSAGE_TOO_LARGE")) || (data42 === "UNAUTHENTICATED")) || (data42 === "AUTH_FAILED")) || (data42 === "AUTH_TIMEOUT")) || (data42 === "AUTH_RATE_LIMITED")) || (data42 === "FORBIDDEN")) || (data42 === "STEP_UP_REQUIRED")) || (data42 === "RATE_LIMITED")) || (data42 === "PROTOCOL_VERSION_MISMATCH")) || (data42 === "SESSION_NOT_FOUND")) || (data42 === "SESSION_ARCHIVED")) || (data42 === "INVALID_STATE")) || (data42 === "TURN_IN_PROGRESS")) || (data42 === "NO_ACTIVE_TURN")) || (data42 === "QUESTION_NOT_FOUND")) || (data42 === "FILE_NOT_FOUND")) || (data42 === "ITERATION_NOT_FOUND")) || (data42 === "PATH_OUTSIDE_WORKSPACE")) || (data42 === "FILE_TOO_LARGE")) || (data42 === "RANGE_NOT_SATISFIABLE")) || (data42 === "QUOTA_EXCEEDED")) || (data42 === "UNSUPPORTED_MEDIA_TYPE")) || (data42 === "OBJECTS_UNAVAILABLE")) || (data42 === "QUEUE_FULL")) || (data42 === "TURN_NOT_QUEUED")) || (data42 === "AGENT_NOT_FOUND")) || (data42 === "AGENT_UNAVAILABLE")) || (data42 === "AGENT_FAILED")) || (data42 === "UPSTREAM_TIMEOUT")) || (data42 === "GATEWAY_RESTARTED")) || (data42 === "INSUFFICIENT_CREDITS")) || (data42 === "BUDGET_EXCEEDED")) || (data42 === "ROOM_NOT_FOUND")) || (data42 === "ROOM_EXISTS")) || (data42 === "ROOM_FULL")) || (data42 === "JOIN_DENIED")) || (data42 === "EVENT_NOT_ALLOWED")) || (data42 === "VALIDATION_FAILED")) || (data42 === "MEMBER_NOT_FOUND")) || (data42 === "LAST_OWNER")) || (data42 === "TENANT_SUSPENDED")) || (data42 === "TENANT_ARCHIVED")) || (data42 === "NOT_FOUND")) || (data42 === "CONFLICT")) || (data42 === "VERSION_CONFLICT")) || (data42 === "PRECONDITION_FAILED")) || (data42 === "INTEGRATION_NOT_CONNECTED")) || (data42 === "INTEGRATION_REFUSED")) || (data42 === "INTEGRATION_UNAVAILABLE")) || (data42 === "CONFIG_UNAVAILABLE")) || (data42 === "COMPACTED")) || (data42 === "SLOW_CONSUMER")) || (data42 === "SHUTTING_DOWN")) || (data42 === "OWNER_UNAVAILABLE")) || (data42 === "OUTCOME_UNKNOWN")) || (data42 === "INTERNAL"))){
 validate71.errors = [{instancePath:instancePath+"/turn.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid30 = _errs97 === errors;
+var valid32 = _errs102 === errors;
 }
 else {
-var valid30 = true;
+var valid32 = true;
 }
 }
 }
@@ -8115,45 +8155,45 @@ validate71.errors = [{instancePath:instancePath+"/turn.failed",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs92 === errors;
+var valid0 = _errs97 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.asked"] !== undefined){
-const _errs100 = errors;
+const _errs105 = errors;
 if(!(validate77(data["question.asked"], {instancePath:instancePath+"/question.asked",parentData:data,parentDataProperty:"question.asked",rootData}))){
 vErrors = vErrors === null ? validate77.errors : vErrors.concat(validate77.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs100 === errors;
+var valid0 = _errs105 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["question.answered"] !== undefined){
-let data42 = data["question.answered"];
-const _errs101 = errors;
-if(errors === _errs101){
-if(data42 && typeof data42 == "object" && !Array.isArray(data42)){
-let missing13;
-if((((data42.turnId === undefined) && (missing13 = "turnId")) || ((data42.requestId === undefined) && (missing13 = "requestId"))) || ((data42.dismissed === undefined) && (missing13 = "dismissed"))){
-validate71.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing13},message:"must have required property '"+missing13+"'"}];
+let data44 = data["question.answered"];
+const _errs106 = errors;
+if(errors === _errs106){
+if(data44 && typeof data44 == "object" && !Array.isArray(data44)){
+let missing14;
+if((((data44.turnId === undefined) && (missing14 = "turnId")) || ((data44.requestId === undefined) && (missing14 = "requestId"))) || ((data44.dismissed === undefined) && (missing14 = "dismissed"))){
+validate71.errors = [{instancePath:instancePath+"/question.answered",schemaPath:"#/properties/question.answered/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
 return false;
 }
 else {
-if(data42.turnId !== undefined){
-let data43 = data42.turnId;
-const _errs103 = errors;
-const _errs104 = errors;
-if(typeof data43 === "string"){
-func3(data43, data42, "turnId");
+if(data44.turnId !== undefined){
+let data45 = data44.turnId;
+const _errs108 = errors;
+const _errs109 = errors;
+if(typeof data45 === "string"){
+func3(data45, data44, "turnId");
 }
-if(errors === _errs104){
-if(typeof data43 === "string"){
-if(!pattern0.test(data43)){
+if(errors === _errs109){
+if(typeof data45 === "string"){
+if(!pattern0.test(data45)){
 validate71.errors = [{instancePath:instancePath+"/question.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -8163,24 +8203,24 @@ validate71.errors = [{instancePath:instancePath+"/question.answered/turnId",sche
 return false;
 }
 }
-var valid33 = _errs103 === errors;
+var valid35 = _errs108 === errors;
 }
 else {
-var valid33 = true;
+var valid35 = true;
 }
-if(valid33){
-if(data42.requestId !== undefined){
-let data44 = data42.requestId;
-const _errs106 = errors;
-const _errs107 = errors;
-if(errors === _errs107){
-if(typeof data44 === "string"){
-if(data44.length > 128 && func2(data44) > 128){
+if(valid35){
+if(data44.requestId !== undefined){
+let data46 = data44.requestId;
+const _errs111 = errors;
+const _errs112 = errors;
+if(errors === _errs112){
+if(typeof data46 === "string"){
+if(data46.length > 128 && func2(data46) > 128){
 validate71.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data44.length < 1){
+if(data46.length < 1){
 validate71.errors = [{instancePath:instancePath+"/question.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -8191,22 +8231,22 @@ validate71.errors = [{instancePath:instancePath+"/question.answered/requestId",s
 return false;
 }
 }
-var valid33 = _errs106 === errors;
+var valid35 = _errs111 === errors;
 }
 else {
-var valid33 = true;
+var valid35 = true;
 }
-if(valid33){
-if(data42.dismissed !== undefined){
-const _errs109 = errors;
-if(typeof data42.dismissed !== "boolean"){
+if(valid35){
+if(data44.dismissed !== undefined){
+const _errs114 = errors;
+if(typeof data44.dismissed !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/question.answered/dismissed",schemaPath:"#/properties/question.answered/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid33 = _errs109 === errors;
+var valid35 = _errs114 === errors;
 }
 else {
-var valid33 = true;
+var valid35 = true;
 }
 }
 }
@@ -8217,33 +8257,33 @@ validate71.errors = [{instancePath:instancePath+"/question.answered",schemaPath:
 return false;
 }
 }
-var valid0 = _errs101 === errors;
+var valid0 = _errs106 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.asked"] !== undefined){
-let data46 = data["permission.asked"];
-const _errs111 = errors;
-if(errors === _errs111){
-if(data46 && typeof data46 == "object" && !Array.isArray(data46)){
-let missing14;
-if(((data46.turnId === undefined) && (missing14 = "turnId")) || ((data46.requestId === undefined) && (missing14 = "requestId"))){
-validate71.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing14},message:"must have required property '"+missing14+"'"}];
+let data48 = data["permission.asked"];
+const _errs116 = errors;
+if(errors === _errs116){
+if(data48 && typeof data48 == "object" && !Array.isArray(data48)){
+let missing15;
+if(((data48.turnId === undefined) && (missing15 = "turnId")) || ((data48.requestId === undefined) && (missing15 = "requestId"))){
+validate71.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"#/properties/permission.asked/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
 return false;
 }
 else {
-if(data46.turnId !== undefined){
-let data47 = data46.turnId;
-const _errs113 = errors;
-const _errs114 = errors;
-if(typeof data47 === "string"){
-func3(data47, data46, "turnId");
+if(data48.turnId !== undefined){
+let data49 = data48.turnId;
+const _errs118 = errors;
+const _errs119 = errors;
+if(typeof data49 === "string"){
+func3(data49, data48, "turnId");
 }
-if(errors === _errs114){
-if(typeof data47 === "string"){
-if(!pattern0.test(data47)){
+if(errors === _errs119){
+if(typeof data49 === "string"){
+if(!pattern0.test(data49)){
 validate71.errors = [{instancePath:instancePath+"/permission.asked/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -8253,24 +8293,24 @@ validate71.errors = [{instancePath:instancePath+"/permission.asked/turnId",schem
 return false;
 }
 }
-var valid36 = _errs113 === errors;
+var valid38 = _errs118 === errors;
 }
 else {
-var valid36 = true;
+var valid38 = true;
 }
-if(valid36){
-if(data46.requestId !== undefined){
-let data48 = data46.requestId;
-const _errs116 = errors;
-const _errs117 = errors;
-if(errors === _errs117){
-if(typeof data48 === "string"){
-if(data48.length > 128 && func2(data48) > 128){
+if(valid38){
+if(data48.requestId !== undefined){
+let data50 = data48.requestId;
+const _errs121 = errors;
+const _errs122 = errors;
+if(errors === _errs122){
+if(typeof data50 === "string"){
+if(data50.length > 128 && func2(data50) > 128){
 validate71.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data48.length < 1){
+if(data50.length < 1){
 validate71.errors = [{instancePath:instancePath+"/permission.asked/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -8281,27 +8321,27 @@ validate71.errors = [{instancePath:instancePath+"/permission.asked/requestId",sc
 return false;
 }
 }
-var valid36 = _errs116 === errors;
+var valid38 = _errs121 === errors;
 }
 else {
-var valid36 = true;
+var valid38 = true;
 }
-if(valid36){
-if(data46.kind !== undefined){
-let data49 = data46.kind;
-const _errs119 = errors;
-if(typeof data49 !== "string"){
+if(valid38){
+if(data48.kind !== undefined){
+let data51 = data48.kind;
+const _errs124 = errors;
+if(typeof data51 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data49 === "read") || (data49 === "edit")) || (data49 === "delete")) || (data49 === "move")) || (data49 === "search")) || (data49 === "execute")) || (data49 === "think")) || (data49 === "fetch")) || (data49 === "switch_mode")) || (data49 === "other"))){
-validate71.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema149.enum},message:"must be equal to one of the allowed values"}];
+if(!((((((((((data51 === "read") || (data51 === "edit")) || (data51 === "delete")) || (data51 === "move")) || (data51 === "search")) || (data51 === "execute")) || (data51 === "think")) || (data51 === "fetch")) || (data51 === "switch_mode")) || (data51 === "other"))){
+validate71.errors = [{instancePath:instancePath+"/permission.asked/kind",schemaPath:"spec://protocol/#/$defs/ToolKind/enum",keyword:"enum",params:{allowedValues: schema150.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid36 = _errs119 === errors;
+var valid38 = _errs124 === errors;
 }
 else {
-var valid36 = true;
+var valid38 = true;
 }
 }
 }
@@ -8312,33 +8352,33 @@ validate71.errors = [{instancePath:instancePath+"/permission.asked",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs111 === errors;
+var valid0 = _errs116 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["permission.answered"] !== undefined){
-let data50 = data["permission.answered"];
-const _errs122 = errors;
-if(errors === _errs122){
-if(data50 && typeof data50 == "object" && !Array.isArray(data50)){
-let missing15;
-if((((data50.turnId === undefined) && (missing15 = "turnId")) || ((data50.requestId === undefined) && (missing15 = "requestId"))) || ((data50.approved === undefined) && (missing15 = "approved"))){
-validate71.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing15},message:"must have required property '"+missing15+"'"}];
+let data52 = data["permission.answered"];
+const _errs127 = errors;
+if(errors === _errs127){
+if(data52 && typeof data52 == "object" && !Array.isArray(data52)){
+let missing16;
+if((((data52.turnId === undefined) && (missing16 = "turnId")) || ((data52.requestId === undefined) && (missing16 = "requestId"))) || ((data52.approved === undefined) && (missing16 = "approved"))){
+validate71.errors = [{instancePath:instancePath+"/permission.answered",schemaPath:"#/properties/permission.answered/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
 return false;
 }
 else {
-if(data50.turnId !== undefined){
-let data51 = data50.turnId;
-const _errs124 = errors;
-const _errs125 = errors;
-if(typeof data51 === "string"){
-func3(data51, data50, "turnId");
+if(data52.turnId !== undefined){
+let data53 = data52.turnId;
+const _errs129 = errors;
+const _errs130 = errors;
+if(typeof data53 === "string"){
+func3(data53, data52, "turnId");
 }
-if(errors === _errs125){
-if(typeof data51 === "string"){
-if(!pattern0.test(data51)){
+if(errors === _errs130){
+if(typeof data53 === "string"){
+if(!pattern0.test(data53)){
 validate71.errors = [{instancePath:instancePath+"/permission.answered/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -8348,24 +8388,24 @@ validate71.errors = [{instancePath:instancePath+"/permission.answered/turnId",sc
 return false;
 }
 }
-var valid40 = _errs124 === errors;
+var valid42 = _errs129 === errors;
 }
 else {
-var valid40 = true;
+var valid42 = true;
 }
-if(valid40){
-if(data50.requestId !== undefined){
-let data52 = data50.requestId;
-const _errs127 = errors;
-const _errs128 = errors;
-if(errors === _errs128){
-if(typeof data52 === "string"){
-if(data52.length > 128 && func2(data52) > 128){
+if(valid42){
+if(data52.requestId !== undefined){
+let data54 = data52.requestId;
+const _errs132 = errors;
+const _errs133 = errors;
+if(errors === _errs133){
+if(typeof data54 === "string"){
+if(data54.length > 128 && func2(data54) > 128){
 validate71.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data52.length < 1){
+if(data54.length < 1){
 validate71.errors = [{instancePath:instancePath+"/permission.answered/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -8376,22 +8416,22 @@ validate71.errors = [{instancePath:instancePath+"/permission.answered/requestId"
 return false;
 }
 }
-var valid40 = _errs127 === errors;
+var valid42 = _errs132 === errors;
 }
 else {
-var valid40 = true;
+var valid42 = true;
 }
-if(valid40){
-if(data50.approved !== undefined){
-const _errs130 = errors;
-if(typeof data50.approved !== "boolean"){
+if(valid42){
+if(data52.approved !== undefined){
+const _errs135 = errors;
+if(typeof data52.approved !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/permission.answered/approved",schemaPath:"#/properties/permission.answered/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid40 = _errs130 === errors;
+var valid42 = _errs135 === errors;
 }
 else {
-var valid40 = true;
+var valid42 = true;
 }
 }
 }
@@ -8402,71 +8442,17 @@ validate71.errors = [{instancePath:instancePath+"/permission.answered",schemaPat
 return false;
 }
 }
-var valid0 = _errs122 === errors;
+var valid0 = _errs127 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.joined"] !== undefined){
-const _errs132 = errors;
+const _errs137 = errors;
 if(!(validate79(data["member.joined"], {instancePath:instancePath+"/member.joined",parentData:data,parentDataProperty:"member.joined",rootData}))){
 vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs132 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.added"] !== undefined){
-const _errs133 = errors;
-if(!(validate79(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
-vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs133 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.role_changed"] !== undefined){
-const _errs134 = errors;
-if(!(validate79(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
-vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs134 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.email_changed"] !== undefined){
-let data57 = data["member.email_changed"];
-const _errs135 = errors;
-if(errors === _errs135){
-if(!(data57 && typeof data57 == "object" && !Array.isArray(data57))){
-validate71.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs135 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.removed"] !== undefined){
-let data58 = data["member.removed"];
-const _errs137 = errors;
-if(errors === _errs137){
-if(!(data58 && typeof data58 == "object" && !Array.isArray(data58))){
-validate71.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs137 === errors;
 }
@@ -8474,23 +8460,77 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["member.signed_in"] !== undefined){
-let data59 = data["member.signed_in"];
+if(data["member.added"] !== undefined){
+const _errs138 = errors;
+if(!(validate79(data["member.added"], {instancePath:instancePath+"/member.added",parentData:data,parentDataProperty:"member.added",rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs138 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.role_changed"] !== undefined){
 const _errs139 = errors;
-if(errors === _errs139){
-if(data59 && typeof data59 == "object" && !Array.isArray(data59)){
-let missing16;
-if(((data59.signInId === undefined) && (missing16 = "signInId")) || ((data59.secondFactor === undefined) && (missing16 = "secondFactor"))){
-validate71.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing16},message:"must have required property '"+missing16+"'"}];
+if(!(validate79(data["member.role_changed"], {instancePath:instancePath+"/member.role_changed",parentData:data,parentDataProperty:"member.role_changed",rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs139 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.email_changed"] !== undefined){
+let data59 = data["member.email_changed"];
+const _errs140 = errors;
+if(errors === _errs140){
+if(!(data59 && typeof data59 == "object" && !Array.isArray(data59))){
+validate71.errors = [{instancePath:instancePath+"/member.email_changed",schemaPath:"#/properties/member.email_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs140 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.removed"] !== undefined){
+let data60 = data["member.removed"];
+const _errs142 = errors;
+if(errors === _errs142){
+if(!(data60 && typeof data60 == "object" && !Array.isArray(data60))){
+validate71.errors = [{instancePath:instancePath+"/member.removed",schemaPath:"#/properties/member.removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs142 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["member.signed_in"] !== undefined){
+let data61 = data["member.signed_in"];
+const _errs144 = errors;
+if(errors === _errs144){
+if(data61 && typeof data61 == "object" && !Array.isArray(data61)){
+let missing17;
+if(((data61.signInId === undefined) && (missing17 = "signInId")) || ((data61.secondFactor === undefined) && (missing17 = "secondFactor"))){
+validate71.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"#/properties/member.signed_in/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
 return false;
 }
 else {
-if(data59.signInId !== undefined){
-let data60 = data59.signInId;
-const _errs141 = errors;
-if(errors === _errs141){
-if(typeof data60 === "string"){
-if(data60.length > 64 && func2(data60) > 64){
+if(data61.signInId !== undefined){
+let data62 = data61.signInId;
+const _errs146 = errors;
+if(errors === _errs146){
+if(typeof data62 === "string"){
+if(data62.length > 64 && func2(data62) > 64){
 validate71.errors = [{instancePath:instancePath+"/member.signed_in/signInId",schemaPath:"#/properties/member.signed_in/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -8500,22 +8540,22 @@ validate71.errors = [{instancePath:instancePath+"/member.signed_in/signInId",sch
 return false;
 }
 }
-var valid43 = _errs141 === errors;
+var valid45 = _errs146 === errors;
 }
 else {
-var valid43 = true;
+var valid45 = true;
 }
-if(valid43){
-if(data59.secondFactor !== undefined){
-const _errs143 = errors;
-if(typeof data59.secondFactor !== "boolean"){
+if(valid45){
+if(data61.secondFactor !== undefined){
+const _errs148 = errors;
+if(typeof data61.secondFactor !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/member.signed_in/secondFactor",schemaPath:"#/properties/member.signed_in/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid43 = _errs143 === errors;
+var valid45 = _errs148 === errors;
 }
 else {
-var valid43 = true;
+var valid45 = true;
 }
 }
 }
@@ -8525,30 +8565,30 @@ validate71.errors = [{instancePath:instancePath+"/member.signed_in",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs139 === errors;
+var valid0 = _errs144 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.signed_out"] !== undefined){
-let data62 = data["member.signed_out"];
-const _errs145 = errors;
-const _errs146 = errors;
-if(errors === _errs146){
-if(data62 && typeof data62 == "object" && !Array.isArray(data62)){
-let missing17;
-if((data62.signInId === undefined) && (missing17 = "signInId")){
-validate71.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing17},message:"must have required property '"+missing17+"'"}];
+let data64 = data["member.signed_out"];
+const _errs150 = errors;
+const _errs151 = errors;
+if(errors === _errs151){
+if(data64 && typeof data64 == "object" && !Array.isArray(data64)){
+let missing18;
+if((data64.signInId === undefined) && (missing18 = "signInId")){
+validate71.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:"spec://protocol/#/$defs/SignInData/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
 return false;
 }
 else {
-if(data62.signInId !== undefined){
-let data63 = data62.signInId;
-const _errs148 = errors;
-if(errors === _errs148){
-if(typeof data63 === "string"){
-if(data63.length > 64 && func2(data63) > 64){
+if(data64.signInId !== undefined){
+let data65 = data64.signInId;
+const _errs153 = errors;
+if(errors === _errs153){
+if(typeof data65 === "string"){
+if(data65.length > 64 && func2(data65) > 64){
 validate71.errors = [{instancePath:instancePath+"/member.signed_out/signInId",schemaPath:"spec://protocol/#/$defs/SignInData/properties/signInId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
@@ -8566,25 +8606,25 @@ validate71.errors = [{instancePath:instancePath+"/member.signed_out",schemaPath:
 return false;
 }
 }
-var valid0 = _errs145 === errors;
+var valid0 = _errs150 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.sign_in_failed"] !== undefined){
-let data64 = data["member.sign_in_failed"];
-const _errs150 = errors;
-if(errors === _errs150){
-if(data64 && typeof data64 == "object" && !Array.isArray(data64)){
-let missing18;
-if((data64.secondFactor === undefined) && (missing18 = "secondFactor")){
-validate71.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing18},message:"must have required property '"+missing18+"'"}];
+let data66 = data["member.sign_in_failed"];
+const _errs155 = errors;
+if(errors === _errs155){
+if(data66 && typeof data66 == "object" && !Array.isArray(data66)){
+let missing19;
+if((data66.secondFactor === undefined) && (missing19 = "secondFactor")){
+validate71.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaPath:"#/properties/member.sign_in_failed/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
 return false;
 }
 else {
-if(data64.secondFactor !== undefined){
-if(typeof data64.secondFactor !== "boolean"){
+if(data66.secondFactor !== undefined){
+if(typeof data66.secondFactor !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/member.sign_in_failed/secondFactor",schemaPath:"#/properties/member.sign_in_failed/properties/secondFactor/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
@@ -8596,104 +8636,65 @@ validate71.errors = [{instancePath:instancePath+"/member.sign_in_failed",schemaP
 return false;
 }
 }
-var valid0 = _errs150 === errors;
+var valid0 = _errs155 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.password_changed"] !== undefined){
-let data66 = data["member.password_changed"];
-const _errs154 = errors;
-if(errors === _errs154){
-if(!(data66 && typeof data66 == "object" && !Array.isArray(data66))){
+let data68 = data["member.password_changed"];
+const _errs159 = errors;
+if(errors === _errs159){
+if(!(data68 && typeof data68 == "object" && !Array.isArray(data68))){
 validate71.errors = [{instancePath:instancePath+"/member.password_changed",schemaPath:"#/properties/member.password_changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs154 === errors;
+var valid0 = _errs159 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.passkey_added"] !== undefined){
-let data67 = data["member.passkey_added"];
-const _errs156 = errors;
-if(errors === _errs156){
-if(!(data67 && typeof data67 == "object" && !Array.isArray(data67))){
+let data69 = data["member.passkey_added"];
+const _errs161 = errors;
+if(errors === _errs161){
+if(!(data69 && typeof data69 == "object" && !Array.isArray(data69))){
 validate71.errors = [{instancePath:instancePath+"/member.passkey_added",schemaPath:"#/properties/member.passkey_added/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs156 === errors;
+var valid0 = _errs161 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.passkey_removed"] !== undefined){
-let data68 = data["member.passkey_removed"];
-const _errs158 = errors;
-if(errors === _errs158){
-if(!(data68 && typeof data68 == "object" && !Array.isArray(data68))){
+let data70 = data["member.passkey_removed"];
+const _errs163 = errors;
+if(errors === _errs163){
+if(!(data70 && typeof data70 == "object" && !Array.isArray(data70))){
 validate71.errors = [{instancePath:instancePath+"/member.passkey_removed",schemaPath:"#/properties/member.passkey_removed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs158 === errors;
+var valid0 = _errs163 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["member.two_factor_enabled"] !== undefined){
-let data69 = data["member.two_factor_enabled"];
-const _errs160 = errors;
-if(errors === _errs160){
-if(!(data69 && typeof data69 == "object" && !Array.isArray(data69))){
+let data71 = data["member.two_factor_enabled"];
+const _errs165 = errors;
+if(errors === _errs165){
+if(!(data71 && typeof data71 == "object" && !Array.isArray(data71))){
 validate71.errors = [{instancePath:instancePath+"/member.two_factor_enabled",schemaPath:"#/properties/member.two_factor_enabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs160 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["member.two_factor_disabled"] !== undefined){
-let data70 = data["member.two_factor_disabled"];
-const _errs162 = errors;
-if(errors === _errs162){
-if(!(data70 && typeof data70 == "object" && !Array.isArray(data70))){
-validate71.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs162 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.created"] !== undefined){
-const _errs164 = errors;
-if(!(validate79(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
-vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs164 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["invitation.accepted"] !== undefined){
-const _errs165 = errors;
-if(!(validate84(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
-vErrors = vErrors === null ? validate84.errors : vErrors.concat(validate84.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs165 === errors;
 }
@@ -8701,37 +8702,25 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["invitation.deleted"] !== undefined){
-let data73 = data["invitation.deleted"];
-const _errs166 = errors;
-if(errors === _errs166){
-if(!(data73 && typeof data73 == "object" && !Array.isArray(data73))){
-validate71.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data["member.two_factor_disabled"] !== undefined){
+let data72 = data["member.two_factor_disabled"];
+const _errs167 = errors;
+if(errors === _errs167){
+if(!(data72 && typeof data72 == "object" && !Array.isArray(data72))){
+validate71.errors = [{instancePath:instancePath+"/member.two_factor_disabled",schemaPath:"#/properties/member.two_factor_disabled/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs166 === errors;
+var valid0 = _errs167 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["setting.changed"] !== undefined){
-const _errs168 = errors;
-if(!(validate86(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs168 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["setting.deleted"] !== undefined){
+if(data["invitation.created"] !== undefined){
 const _errs169 = errors;
-if(!(validate86(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+if(!(validate79(data["invitation.created"], {instancePath:instancePath+"/invitation.created",parentData:data,parentDataProperty:"invitation.created",rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs169 === errors;
@@ -8740,10 +8729,10 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.changed"] !== undefined){
+if(data["invitation.accepted"] !== undefined){
 const _errs170 = errors;
-if(!(validate86(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+if(!(validate84(data["invitation.accepted"], {instancePath:instancePath+"/invitation.accepted",parentData:data,parentDataProperty:"invitation.accepted",rootData}))){
+vErrors = vErrors === null ? validate84.errors : vErrors.concat(validate84.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs170 === errors;
@@ -8752,11 +8741,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["project.deleted"] !== undefined){
+if(data["invitation.deleted"] !== undefined){
+let data75 = data["invitation.deleted"];
 const _errs171 = errors;
-if(!(validate86(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
+if(errors === _errs171){
+if(!(data75 && typeof data75 == "object" && !Array.isArray(data75))){
+validate71.errors = [{instancePath:instancePath+"/invitation.deleted",schemaPath:"#/properties/invitation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs171 === errors;
 }
@@ -8764,21 +8756,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["skill.changed"] !== undefined){
-const _errs172 = errors;
-if(!(validate86(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs172 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["skill.deleted"] !== undefined){
+if(data["setting.changed"] !== undefined){
 const _errs173 = errors;
-if(!(validate86(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+if(!(validate86(data["setting.changed"], {instancePath:instancePath+"/setting.changed",parentData:data,parentDataProperty:"setting.changed",rootData}))){
 vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
@@ -8788,9 +8768,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.changed"] !== undefined){
+if(data["setting.deleted"] !== undefined){
 const _errs174 = errors;
-if(!(validate86(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+if(!(validate86(data["setting.deleted"], {instancePath:instancePath+"/setting.deleted",parentData:data,parentDataProperty:"setting.deleted",rootData}))){
 vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
@@ -8800,9 +8780,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["device.deleted"] !== undefined){
+if(data["project.changed"] !== undefined){
 const _errs175 = errors;
-if(!(validate86(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+if(!(validate86(data["project.changed"], {instancePath:instancePath+"/project.changed",parentData:data,parentDataProperty:"project.changed",rootData}))){
 vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
@@ -8812,9 +8792,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.changed"] !== undefined){
+if(data["project.deleted"] !== undefined){
 const _errs176 = errors;
-if(!(validate86(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+if(!(validate86(data["project.deleted"], {instancePath:instancePath+"/project.deleted",parentData:data,parentDataProperty:"project.deleted",rootData}))){
 vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
@@ -8824,9 +8804,9 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.deleted"] !== undefined){
+if(data["skill.changed"] !== undefined){
 const _errs177 = errors;
-if(!(validate86(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+if(!(validate86(data["skill.changed"], {instancePath:instancePath+"/skill.changed",parentData:data,parentDataProperty:"skill.changed",rootData}))){
 vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
@@ -8836,59 +8816,119 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["configuration.skipped"] !== undefined){
-let data84 = data["configuration.skipped"];
+if(data["skill.deleted"] !== undefined){
 const _errs178 = errors;
-if(errors === _errs178){
-if(data84 && typeof data84 == "object" && !Array.isArray(data84)){
-let missing19;
-if(((data84.afterRevision === undefined) && (missing19 = "afterRevision")) || ((data84.untilRevision === undefined) && (missing19 = "untilRevision"))){
-validate71.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing19},message:"must have required property '"+missing19+"'"}];
+if(!(validate86(data["skill.deleted"], {instancePath:instancePath+"/skill.deleted",parentData:data,parentDataProperty:"skill.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs178 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["device.changed"] !== undefined){
+const _errs179 = errors;
+if(!(validate86(data["device.changed"], {instancePath:instancePath+"/device.changed",parentData:data,parentDataProperty:"device.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs179 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["device.deleted"] !== undefined){
+const _errs180 = errors;
+if(!(validate86(data["device.deleted"], {instancePath:instancePath+"/device.deleted",parentData:data,parentDataProperty:"device.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs180 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.changed"] !== undefined){
+const _errs181 = errors;
+if(!(validate86(data["configuration.changed"], {instancePath:instancePath+"/configuration.changed",parentData:data,parentDataProperty:"configuration.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs181 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.deleted"] !== undefined){
+const _errs182 = errors;
+if(!(validate86(data["configuration.deleted"], {instancePath:instancePath+"/configuration.deleted",parentData:data,parentDataProperty:"configuration.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs182 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["configuration.skipped"] !== undefined){
+let data86 = data["configuration.skipped"];
+const _errs183 = errors;
+if(errors === _errs183){
+if(data86 && typeof data86 == "object" && !Array.isArray(data86)){
+let missing20;
+if(((data86.afterRevision === undefined) && (missing20 = "afterRevision")) || ((data86.untilRevision === undefined) && (missing20 = "untilRevision"))){
+validate71.errors = [{instancePath:instancePath+"/configuration.skipped",schemaPath:"#/properties/configuration.skipped/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
 return false;
 }
 else {
-if(data84.afterRevision !== undefined){
-let data85 = data84.afterRevision;
-const _errs180 = errors;
-const _errs181 = errors;
-if(!(((typeof data85 == "number") && (!(data85 % 1) && !isNaN(data85))) && (isFinite(data85)))){
+if(data86.afterRevision !== undefined){
+let data87 = data86.afterRevision;
+const _errs185 = errors;
+const _errs186 = errors;
+if(!(((typeof data87 == "number") && (!(data87 % 1) && !isNaN(data87))) && (isFinite(data87)))){
 validate71.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs181){
-if((typeof data85 == "number") && (isFinite(data85))){
-if(data85 < 0 || isNaN(data85)){
+if(errors === _errs186){
+if((typeof data87 == "number") && (isFinite(data87))){
+if(data87 < 0 || isNaN(data87)){
 validate71.errors = [{instancePath:instancePath+"/configuration.skipped/afterRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid47 = _errs180 === errors;
+var valid49 = _errs185 === errors;
 }
 else {
-var valid47 = true;
+var valid49 = true;
 }
-if(valid47){
-if(data84.untilRevision !== undefined){
-let data86 = data84.untilRevision;
-const _errs183 = errors;
-const _errs184 = errors;
-if(!(((typeof data86 == "number") && (!(data86 % 1) && !isNaN(data86))) && (isFinite(data86)))){
+if(valid49){
+if(data86.untilRevision !== undefined){
+let data88 = data86.untilRevision;
+const _errs188 = errors;
+const _errs189 = errors;
+if(!(((typeof data88 == "number") && (!(data88 % 1) && !isNaN(data88))) && (isFinite(data88)))){
 validate71.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs184){
-if((typeof data86 == "number") && (isFinite(data86))){
-if(data86 < 0 || isNaN(data86)){
+if(errors === _errs189){
+if((typeof data88 == "number") && (isFinite(data88))){
+if(data88 < 0 || isNaN(data88)){
 validate71.errors = [{instancePath:instancePath+"/configuration.skipped/untilRevision",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid47 = _errs183 === errors;
+var valid49 = _errs188 === errors;
 }
 else {
-var valid47 = true;
+var valid49 = true;
 }
 }
 }
@@ -8898,29 +8938,29 @@ validate71.errors = [{instancePath:instancePath+"/configuration.skipped",schemaP
 return false;
 }
 }
-var valid0 = _errs178 === errors;
+var valid0 = _errs183 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.uploaded"] !== undefined){
-let data87 = data["file.uploaded"];
-const _errs186 = errors;
-if(errors === _errs186){
-if(data87 && typeof data87 == "object" && !Array.isArray(data87)){
-let missing20;
-if((((data87.mimeType === undefined) && (missing20 = "mimeType")) || ((data87.size === undefined) && (missing20 = "size"))) || ((data87.hash === undefined) && (missing20 = "hash"))){
-validate71.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing20},message:"must have required property '"+missing20+"'"}];
+let data89 = data["file.uploaded"];
+const _errs191 = errors;
+if(errors === _errs191){
+if(data89 && typeof data89 == "object" && !Array.isArray(data89)){
+let missing21;
+if((((data89.mimeType === undefined) && (missing21 = "mimeType")) || ((data89.size === undefined) && (missing21 = "size"))) || ((data89.hash === undefined) && (missing21 = "hash"))){
+validate71.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/properties/file.uploaded/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
 return false;
 }
 else {
-if(data87.mimeType !== undefined){
-let data88 = data87.mimeType;
-const _errs188 = errors;
-if(errors === _errs188){
-if(typeof data88 === "string"){
-if(data88.length > 127 && func2(data88) > 127){
+if(data89.mimeType !== undefined){
+let data90 = data89.mimeType;
+const _errs193 = errors;
+if(errors === _errs193){
+if(typeof data90 === "string"){
+if(data90.length > 127 && func2(data90) > 127){
 validate71.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schemaPath:"#/properties/file.uploaded/properties/mimeType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 127 characters"}];
 return false;
 }
@@ -8930,41 +8970,41 @@ validate71.errors = [{instancePath:instancePath+"/file.uploaded/mimeType",schema
 return false;
 }
 }
-var valid50 = _errs188 === errors;
+var valid52 = _errs193 === errors;
 }
 else {
-var valid50 = true;
+var valid52 = true;
 }
-if(valid50){
-if(data87.size !== undefined){
-let data89 = data87.size;
-const _errs190 = errors;
-const _errs191 = errors;
-if(!(((typeof data89 == "number") && (!(data89 % 1) && !isNaN(data89))) && (isFinite(data89)))){
+if(valid52){
+if(data89.size !== undefined){
+let data91 = data89.size;
+const _errs195 = errors;
+const _errs196 = errors;
+if(!(((typeof data91 == "number") && (!(data91 % 1) && !isNaN(data91))) && (isFinite(data91)))){
 validate71.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs191){
-if((typeof data89 == "number") && (isFinite(data89))){
-if(data89 < 0 || isNaN(data89)){
+if(errors === _errs196){
+if((typeof data91 == "number") && (isFinite(data91))){
+if(data91 < 0 || isNaN(data91)){
 validate71.errors = [{instancePath:instancePath+"/file.uploaded/size",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid50 = _errs190 === errors;
+var valid52 = _errs195 === errors;
 }
 else {
-var valid50 = true;
+var valid52 = true;
 }
-if(valid50){
-if(data87.hash !== undefined){
-let data90 = data87.hash;
-const _errs193 = errors;
-const _errs194 = errors;
-if(errors === _errs194){
-if(typeof data90 === "string"){
-if(!pattern64.test(data90)){
+if(valid52){
+if(data89.hash !== undefined){
+let data92 = data89.hash;
+const _errs198 = errors;
+const _errs199 = errors;
+if(errors === _errs199){
+if(typeof data92 === "string"){
+if(!pattern64.test(data92)){
 validate71.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
@@ -8974,10 +9014,10 @@ validate71.errors = [{instancePath:instancePath+"/file.uploaded/hash",schemaPath
 return false;
 }
 }
-var valid50 = _errs193 === errors;
+var valid52 = _errs198 === errors;
 }
 else {
-var valid50 = true;
+var valid52 = true;
 }
 }
 }
@@ -8988,74 +9028,74 @@ validate71.errors = [{instancePath:instancePath+"/file.uploaded",schemaPath:"#/p
 return false;
 }
 }
-var valid0 = _errs186 === errors;
+var valid0 = _errs191 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.deleted"] !== undefined){
-let data91 = data["file.deleted"];
-const _errs196 = errors;
-if(errors === _errs196){
-if(!(data91 && typeof data91 == "object" && !Array.isArray(data91))){
+let data93 = data["file.deleted"];
+const _errs201 = errors;
+if(errors === _errs201){
+if(!(data93 && typeof data93 == "object" && !Array.isArray(data93))){
 validate71.errors = [{instancePath:instancePath+"/file.deleted",schemaPath:"#/properties/file.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs196 === errors;
+var valid0 = _errs201 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.restored"] !== undefined){
-let data92 = data["file.restored"];
-const _errs198 = errors;
-if(errors === _errs198){
-if(!(data92 && typeof data92 == "object" && !Array.isArray(data92))){
+let data94 = data["file.restored"];
+const _errs203 = errors;
+if(errors === _errs203){
+if(!(data94 && typeof data94 == "object" && !Array.isArray(data94))){
 validate71.errors = [{instancePath:instancePath+"/file.restored",schemaPath:"#/properties/file.restored/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs198 === errors;
+var valid0 = _errs203 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.purged"] !== undefined){
-let data93 = data["file.purged"];
-const _errs200 = errors;
-if(errors === _errs200){
-if(!(data93 && typeof data93 == "object" && !Array.isArray(data93))){
+let data95 = data["file.purged"];
+const _errs205 = errors;
+if(errors === _errs205){
+if(!(data95 && typeof data95 == "object" && !Array.isArray(data95))){
 validate71.errors = [{instancePath:instancePath+"/file.purged",schemaPath:"#/properties/file.purged/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs200 === errors;
+var valid0 = _errs205 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["file.signed"] !== undefined){
-let data94 = data["file.signed"];
-const _errs202 = errors;
-if(errors === _errs202){
-if(data94 && typeof data94 == "object" && !Array.isArray(data94)){
-let missing21;
-if((data94.expiresAt === undefined) && (missing21 = "expiresAt")){
-validate71.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing21},message:"must have required property '"+missing21+"'"}];
+let data96 = data["file.signed"];
+const _errs207 = errors;
+if(errors === _errs207){
+if(data96 && typeof data96 == "object" && !Array.isArray(data96)){
+let missing22;
+if((data96.expiresAt === undefined) && (missing22 = "expiresAt")){
+validate71.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/properties/file.signed/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
 return false;
 }
 else {
-if(data94.expiresAt !== undefined){
-let data95 = data94.expiresAt;
-const _errs205 = errors;
-if(errors === _errs205){
-if(typeof data95 === "string"){
-if(!pattern65.test(data95)){
+if(data96.expiresAt !== undefined){
+let data97 = data96.expiresAt;
+const _errs210 = errors;
+if(errors === _errs210){
+if(typeof data97 === "string"){
+if(!pattern65.test(data97)){
 validate71.errors = [{instancePath:instancePath+"/file.signed/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$\""}];
 return false;
 }
@@ -9073,33 +9113,33 @@ validate71.errors = [{instancePath:instancePath+"/file.signed",schemaPath:"#/pro
 return false;
 }
 }
-var valid0 = _errs202 === errors;
+var valid0 = _errs207 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.spent"] !== undefined){
-let data96 = data["credits.spent"];
-const _errs207 = errors;
-if(errors === _errs207){
-if(data96 && typeof data96 == "object" && !Array.isArray(data96)){
-let missing22;
-if(((data96.turnId === undefined) && (missing22 = "turnId")) || ((data96.amount === undefined) && (missing22 = "amount"))){
-validate71.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing22},message:"must have required property '"+missing22+"'"}];
+let data98 = data["credits.spent"];
+const _errs212 = errors;
+if(errors === _errs212){
+if(data98 && typeof data98 == "object" && !Array.isArray(data98)){
+let missing23;
+if(((data98.turnId === undefined) && (missing23 = "turnId")) || ((data98.amount === undefined) && (missing23 = "amount"))){
+validate71.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/properties/credits.spent/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
 return false;
 }
 else {
-if(data96.turnId !== undefined){
-let data97 = data96.turnId;
-const _errs209 = errors;
-const _errs210 = errors;
-if(typeof data97 === "string"){
-func3(data97, data96, "turnId");
+if(data98.turnId !== undefined){
+let data99 = data98.turnId;
+const _errs214 = errors;
+const _errs215 = errors;
+if(typeof data99 === "string"){
+func3(data99, data98, "turnId");
 }
-if(errors === _errs210){
-if(typeof data97 === "string"){
-if(!pattern0.test(data97)){
+if(errors === _errs215){
+if(typeof data99 === "string"){
+if(!pattern0.test(data99)){
 validate71.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -9109,19 +9149,19 @@ validate71.errors = [{instancePath:instancePath+"/credits.spent/turnId",schemaPa
 return false;
 }
 }
-var valid55 = _errs209 === errors;
+var valid57 = _errs214 === errors;
 }
 else {
-var valid55 = true;
+var valid57 = true;
 }
-if(valid55){
-if(data96.amount !== undefined){
-let data98 = data96.amount;
-const _errs212 = errors;
-const _errs213 = errors;
-if(errors === _errs213){
-if(typeof data98 === "string"){
-if(!pattern4.test(data98)){
+if(valid57){
+if(data98.amount !== undefined){
+let data100 = data98.amount;
+const _errs217 = errors;
+const _errs218 = errors;
+if(errors === _errs218){
+if(typeof data100 === "string"){
+if(!pattern4.test(data100)){
 validate71.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -9131,10 +9171,10 @@ validate71.errors = [{instancePath:instancePath+"/credits.spent/amount",schemaPa
 return false;
 }
 }
-var valid55 = _errs212 === errors;
+var valid57 = _errs217 === errors;
 }
 else {
-var valid55 = true;
+var valid57 = true;
 }
 }
 }
@@ -9144,29 +9184,29 @@ validate71.errors = [{instancePath:instancePath+"/credits.spent",schemaPath:"#/p
 return false;
 }
 }
-var valid0 = _errs207 === errors;
+var valid0 = _errs212 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["access.denied"] !== undefined){
-let data99 = data["access.denied"];
-const _errs215 = errors;
-if(errors === _errs215){
-if(data99 && typeof data99 == "object" && !Array.isArray(data99)){
-let missing23;
-if(((data99.action === undefined) && (missing23 = "action")) || ((data99.count === undefined) && (missing23 = "count"))){
-validate71.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing23},message:"must have required property '"+missing23+"'"}];
+let data101 = data["access.denied"];
+const _errs220 = errors;
+if(errors === _errs220){
+if(data101 && typeof data101 == "object" && !Array.isArray(data101)){
+let missing24;
+if(((data101.action === undefined) && (missing24 = "action")) || ((data101.count === undefined) && (missing24 = "count"))){
+validate71.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/properties/access.denied/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
 return false;
 }
 else {
-if(data99.action !== undefined){
-let data100 = data99.action;
-const _errs217 = errors;
-if(errors === _errs217){
-if(typeof data100 === "string"){
-if(data100.length > 128 && func2(data100) > 128){
+if(data101.action !== undefined){
+let data102 = data101.action;
+const _errs222 = errors;
+if(errors === _errs222){
+if(typeof data102 === "string"){
+if(data102.length > 128 && func2(data102) > 128){
 validate71.errors = [{instancePath:instancePath+"/access.denied/action",schemaPath:"#/properties/access.denied/properties/action/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
@@ -9176,32 +9216,32 @@ validate71.errors = [{instancePath:instancePath+"/access.denied/action",schemaPa
 return false;
 }
 }
-var valid58 = _errs217 === errors;
+var valid60 = _errs222 === errors;
 }
 else {
-var valid58 = true;
+var valid60 = true;
 }
-if(valid58){
-if(data99.count !== undefined){
-let data101 = data99.count;
-const _errs219 = errors;
-const _errs220 = errors;
-if(!(((typeof data101 == "number") && (!(data101 % 1) && !isNaN(data101))) && (isFinite(data101)))){
+if(valid60){
+if(data101.count !== undefined){
+let data103 = data101.count;
+const _errs224 = errors;
+const _errs225 = errors;
+if(!(((typeof data103 == "number") && (!(data103 % 1) && !isNaN(data103))) && (isFinite(data103)))){
 validate71.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs220){
-if((typeof data101 == "number") && (isFinite(data101))){
-if(data101 < 0 || isNaN(data101)){
+if(errors === _errs225){
+if((typeof data103 == "number") && (isFinite(data103))){
+if(data103 < 0 || isNaN(data103)){
 validate71.errors = [{instancePath:instancePath+"/access.denied/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid58 = _errs219 === errors;
+var valid60 = _errs224 === errors;
 }
 else {
-var valid58 = true;
+var valid60 = true;
 }
 }
 }
@@ -9211,68 +9251,68 @@ validate71.errors = [{instancePath:instancePath+"/access.denied",schemaPath:"#/p
 return false;
 }
 }
-var valid0 = _errs215 === errors;
+var valid0 = _errs220 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.created"] !== undefined){
-const _errs222 = errors;
+const _errs227 = errors;
 if(!(validate97(data["notification.created"], {instancePath:instancePath+"/notification.created",parentData:data,parentDataProperty:"notification.created",rootData}))){
 vErrors = vErrors === null ? validate97.errors : vErrors.concat(validate97.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs222 === errors;
+var valid0 = _errs227 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.read"] !== undefined){
-const _errs223 = errors;
+const _errs228 = errors;
 if(!(validate97(data["notification.read"], {instancePath:instancePath+"/notification.read",parentData:data,parentDataProperty:"notification.read",rootData}))){
 vErrors = vErrors === null ? validate97.errors : vErrors.concat(validate97.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs223 === errors;
+var valid0 = _errs228 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.all_read"] !== undefined){
-let data104 = data["notification.all_read"];
-const _errs224 = errors;
-if(errors === _errs224){
-if(!(data104 && typeof data104 == "object" && !Array.isArray(data104))){
+let data106 = data["notification.all_read"];
+const _errs229 = errors;
+if(errors === _errs229){
+if(!(data106 && typeof data106 == "object" && !Array.isArray(data106))){
 validate71.errors = [{instancePath:instancePath+"/notification.all_read",schemaPath:"#/properties/notification.all_read/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs224 === errors;
+var valid0 = _errs229 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["notification.closed"] !== undefined){
-let data105 = data["notification.closed"];
-const _errs226 = errors;
-if(errors === _errs226){
-if(data105 && typeof data105 == "object" && !Array.isArray(data105)){
-let missing24;
-if((data105.key === undefined) && (missing24 = "key")){
-validate71.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing24},message:"must have required property '"+missing24+"'"}];
+let data107 = data["notification.closed"];
+const _errs231 = errors;
+if(errors === _errs231){
+if(data107 && typeof data107 == "object" && !Array.isArray(data107)){
+let missing25;
+if((data107.key === undefined) && (missing25 = "key")){
+validate71.errors = [{instancePath:instancePath+"/notification.closed",schemaPath:"#/properties/notification.closed/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
 return false;
 }
 else {
-if(data105.key !== undefined){
-let data106 = data105.key;
-const _errs228 = errors;
-if(errors === _errs228){
-if(typeof data106 === "string"){
-if(data106.length > 512 && func2(data106) > 512){
+if(data107.key !== undefined){
+let data108 = data107.key;
+const _errs233 = errors;
+if(errors === _errs233){
+if(typeof data108 === "string"){
+if(data108.length > 512 && func2(data108) > 512){
 validate71.errors = [{instancePath:instancePath+"/notification.closed/key",schemaPath:"#/properties/notification.closed/properties/key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
@@ -9290,96 +9330,96 @@ validate71.errors = [{instancePath:instancePath+"/notification.closed",schemaPat
 return false;
 }
 }
-var valid0 = _errs226 === errors;
+var valid0 = _errs231 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.created"] !== undefined){
-let data107 = data["repository.created"];
-const _errs230 = errors;
-if(errors === _errs230){
-if(!(data107 && typeof data107 == "object" && !Array.isArray(data107))){
+let data109 = data["repository.created"];
+const _errs235 = errors;
+if(errors === _errs235){
+if(!(data109 && typeof data109 == "object" && !Array.isArray(data109))){
 validate71.errors = [{instancePath:instancePath+"/repository.created",schemaPath:"#/properties/repository.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs230 === errors;
+var valid0 = _errs235 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.changed"] !== undefined){
-let data108 = data["repository.changed"];
-const _errs232 = errors;
-if(errors === _errs232){
-if(!(data108 && typeof data108 == "object" && !Array.isArray(data108))){
+let data110 = data["repository.changed"];
+const _errs237 = errors;
+if(errors === _errs237){
+if(!(data110 && typeof data110 == "object" && !Array.isArray(data110))){
 validate71.errors = [{instancePath:instancePath+"/repository.changed",schemaPath:"#/properties/repository.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs232 === errors;
+var valid0 = _errs237 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["repository.deleted"] !== undefined){
-let data109 = data["repository.deleted"];
-const _errs234 = errors;
-if(errors === _errs234){
-if(!(data109 && typeof data109 == "object" && !Array.isArray(data109))){
+let data111 = data["repository.deleted"];
+const _errs239 = errors;
+if(errors === _errs239){
+if(!(data111 && typeof data111 == "object" && !Array.isArray(data111))){
 validate71.errors = [{instancePath:instancePath+"/repository.deleted",schemaPath:"#/properties/repository.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs234 === errors;
+var valid0 = _errs239 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.proposed"] !== undefined){
-let data110 = data["pull_request.proposed"];
-const _errs236 = errors;
-if(errors === _errs236){
-if(data110 && typeof data110 == "object" && !Array.isArray(data110)){
-let missing25;
-if((((((data110.number === undefined) && (missing25 = "number")) || ((data110.commit === undefined) && (missing25 = "commit"))) || ((data110.head === undefined) && (missing25 = "head"))) || ((data110.base === undefined) && (missing25 = "base"))) || ((data110.isNew === undefined) && (missing25 = "isNew"))){
-validate71.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing25},message:"must have required property '"+missing25+"'"}];
+let data112 = data["pull_request.proposed"];
+const _errs241 = errors;
+if(errors === _errs241){
+if(data112 && typeof data112 == "object" && !Array.isArray(data112)){
+let missing26;
+if((((((data112.number === undefined) && (missing26 = "number")) || ((data112.commit === undefined) && (missing26 = "commit"))) || ((data112.head === undefined) && (missing26 = "head"))) || ((data112.base === undefined) && (missing26 = "base"))) || ((data112.isNew === undefined) && (missing26 = "isNew"))){
+validate71.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaPath:"#/properties/pull_request.proposed/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
 return false;
 }
 else {
-if(data110.number !== undefined){
-let data111 = data110.number;
-const _errs238 = errors;
-if(!(((typeof data111 == "number") && (!(data111 % 1) && !isNaN(data111))) && (isFinite(data111)))){
+if(data112.number !== undefined){
+let data113 = data112.number;
+const _errs243 = errors;
+if(!(((typeof data113 == "number") && (!(data113 % 1) && !isNaN(data113))) && (isFinite(data113)))){
 validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs238){
-if((typeof data111 == "number") && (isFinite(data111))){
-if(data111 < 1 || isNaN(data111)){
+if(errors === _errs243){
+if((typeof data113 == "number") && (isFinite(data113))){
+if(data113 < 1 || isNaN(data113)){
 validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/number",schemaPath:"#/properties/pull_request.proposed/properties/number/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid61 = _errs238 === errors;
+var valid63 = _errs243 === errors;
 }
 else {
-var valid61 = true;
+var valid63 = true;
 }
-if(valid61){
-if(data110.commit !== undefined){
-let data112 = data110.commit;
-const _errs240 = errors;
-const _errs241 = errors;
-if(errors === _errs241){
-if(typeof data112 === "string"){
-if(!pattern47.test(data112)){
+if(valid63){
+if(data112.commit !== undefined){
+let data114 = data112.commit;
+const _errs245 = errors;
+const _errs246 = errors;
+if(errors === _errs246){
+if(typeof data114 === "string"){
+if(!pattern47.test(data114)){
 validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
@@ -9389,29 +9429,29 @@ validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/commit",
 return false;
 }
 }
-var valid61 = _errs240 === errors;
+var valid63 = _errs245 === errors;
 }
 else {
-var valid61 = true;
+var valid63 = true;
 }
-if(valid61){
-if(data110.head !== undefined){
-let data113 = data110.head;
-const _errs243 = errors;
-const _errs244 = errors;
-if(errors === _errs244){
-if(typeof data113 === "string"){
-if(data113.length > 250 && func2(data113) > 250){
+if(valid63){
+if(data112.head !== undefined){
+let data115 = data112.head;
+const _errs248 = errors;
+const _errs249 = errors;
+if(errors === _errs249){
+if(typeof data115 === "string"){
+if(data115.length > 250 && func2(data115) > 250){
 validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data113.length < 1){
+if(data115.length < 1){
 validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern70.test(data113)){
+if(!pattern70.test(data115)){
 validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -9423,29 +9463,29 @@ validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/head",sc
 return false;
 }
 }
-var valid61 = _errs243 === errors;
+var valid63 = _errs248 === errors;
 }
 else {
-var valid61 = true;
+var valid63 = true;
 }
-if(valid61){
-if(data110.base !== undefined){
-let data114 = data110.base;
-const _errs246 = errors;
-const _errs247 = errors;
-if(errors === _errs247){
-if(typeof data114 === "string"){
-if(data114.length > 250 && func2(data114) > 250){
+if(valid63){
+if(data112.base !== undefined){
+let data116 = data112.base;
+const _errs251 = errors;
+const _errs252 = errors;
+if(errors === _errs252){
+if(typeof data116 === "string"){
+if(data116.length > 250 && func2(data116) > 250){
 validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data114.length < 1){
+if(data116.length < 1){
 validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern70.test(data114)){
+if(!pattern70.test(data116)){
 validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
@@ -9457,22 +9497,22 @@ validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/base",sc
 return false;
 }
 }
-var valid61 = _errs246 === errors;
+var valid63 = _errs251 === errors;
 }
 else {
-var valid61 = true;
+var valid63 = true;
 }
-if(valid61){
-if(data110.isNew !== undefined){
-const _errs249 = errors;
-if(typeof data110.isNew !== "boolean"){
+if(valid63){
+if(data112.isNew !== undefined){
+const _errs254 = errors;
+if(typeof data112.isNew !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/pull_request.proposed/isNew",schemaPath:"#/properties/pull_request.proposed/properties/isNew/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid61 = _errs249 === errors;
+var valid63 = _errs254 === errors;
 }
 else {
-var valid61 = true;
+var valid63 = true;
 }
 }
 }
@@ -9485,39 +9525,39 @@ validate71.errors = [{instancePath:instancePath+"/pull_request.proposed",schemaP
 return false;
 }
 }
-var valid0 = _errs236 === errors;
+var valid0 = _errs241 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.changed"] !== undefined){
-let data116 = data["mcp_server.changed"];
-const _errs251 = errors;
-if(errors === _errs251){
-if(data116 && typeof data116 == "object" && !Array.isArray(data116)){
-let missing26;
-if((data116.name === undefined) && (missing26 = "name")){
-validate71.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing26},message:"must have required property '"+missing26+"'"}];
+let data118 = data["mcp_server.changed"];
+const _errs256 = errors;
+if(errors === _errs256){
+if(data118 && typeof data118 == "object" && !Array.isArray(data118)){
+let missing27;
+if((data118.name === undefined) && (missing27 = "name")){
+validate71.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
 return false;
 }
 else {
-if(data116.name !== undefined){
-let data117 = data116.name;
-const _errs254 = errors;
-if(errors === _errs254){
-if(typeof data117 === "string"){
-if(data117.length > 64 && func2(data117) > 64){
+if(data118.name !== undefined){
+let data119 = data118.name;
+const _errs259 = errors;
+if(errors === _errs259){
+if(typeof data119 === "string"){
+if(data119.length > 64 && func2(data119) > 64){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data117.length < 1){
+if(data119.length < 1){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern72.test(data117)){
+if(!pattern72.test(data119)){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -9537,39 +9577,39 @@ validate71.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath
 return false;
 }
 }
-var valid0 = _errs251 === errors;
+var valid0 = _errs256 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data118 = data["mcp_server.deleted"];
-const _errs256 = errors;
-if(errors === _errs256){
-if(data118 && typeof data118 == "object" && !Array.isArray(data118)){
-let missing27;
-if((data118.name === undefined) && (missing27 = "name")){
-validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing27},message:"must have required property '"+missing27+"'"}];
+let data120 = data["mcp_server.deleted"];
+const _errs261 = errors;
+if(errors === _errs261){
+if(data120 && typeof data120 == "object" && !Array.isArray(data120)){
+let missing28;
+if((data120.name === undefined) && (missing28 = "name")){
+validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
 return false;
 }
 else {
-if(data118.name !== undefined){
-let data119 = data118.name;
-const _errs259 = errors;
-if(errors === _errs259){
-if(typeof data119 === "string"){
-if(data119.length > 64 && func2(data119) > 64){
+if(data120.name !== undefined){
+let data121 = data120.name;
+const _errs264 = errors;
+if(errors === _errs264){
+if(typeof data121 === "string"){
+if(data121.length > 64 && func2(data121) > 64){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data119.length < 1){
+if(data121.length < 1){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern72.test(data119)){
+if(!pattern72.test(data121)){
 validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -9589,74 +9629,29 @@ validate71.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath
 return false;
 }
 }
-var valid0 = _errs256 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.changed"] !== undefined){
-const _errs261 = errors;
-if(!(validate86(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs261 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs262 = errors;
-if(!(validate86(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+if(data["room.changed"] !== undefined){
+const _errs266 = errors;
+if(!(validate86(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
 vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs262 === errors;
+var valid0 = _errs266 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.created"] !== undefined){
-let data122 = data["api_key.created"];
-const _errs263 = errors;
-if(errors === _errs263){
-if(!(data122 && typeof data122 == "object" && !Array.isArray(data122))){
-validate71.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs263 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data123 = data["api_key.changed"];
-const _errs265 = errors;
-if(errors === _errs265){
-if(!(data123 && typeof data123 == "object" && !Array.isArray(data123))){
-validate71.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs265 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data124 = data["api_key.rotated"];
+if(data["room.deleted"] !== undefined){
 const _errs267 = errors;
-if(errors === _errs267){
-if(!(data124 && typeof data124 == "object" && !Array.isArray(data124))){
-validate71.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate86(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs267 === errors;
 }
@@ -9664,83 +9659,89 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data125 = data["api_key.deleted"];
-const _errs269 = errors;
-if(errors === _errs269){
+if(data["api_key.created"] !== undefined){
+let data124 = data["api_key.created"];
+const _errs268 = errors;
+if(errors === _errs268){
+if(!(data124 && typeof data124 == "object" && !Array.isArray(data124))){
+validate71.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs268 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.changed"] !== undefined){
+let data125 = data["api_key.changed"];
+const _errs270 = errors;
+if(errors === _errs270){
 if(!(data125 && typeof data125 == "object" && !Array.isArray(data125))){
+validate71.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs270 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.rotated"] !== undefined){
+let data126 = data["api_key.rotated"];
+const _errs272 = errors;
+if(errors === _errs272){
+if(!(data126 && typeof data126 == "object" && !Array.isArray(data126))){
+validate71.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs272 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.deleted"] !== undefined){
+let data127 = data["api_key.deleted"];
+const _errs274 = errors;
+if(errors === _errs274){
+if(!(data127 && typeof data127 == "object" && !Array.isArray(data127))){
 validate71.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs269 === errors;
+var valid0 = _errs274 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.created"] !== undefined){
-let data126 = data["role.created"];
-const _errs271 = errors;
-if(errors === _errs271){
-if(!(data126 && typeof data126 == "object" && !Array.isArray(data126))){
+let data128 = data["role.created"];
+const _errs276 = errors;
+if(errors === _errs276){
+if(!(data128 && typeof data128 == "object" && !Array.isArray(data128))){
 validate71.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs271 === errors;
+var valid0 = _errs276 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["role.changed"] !== undefined){
-let data127 = data["role.changed"];
-const _errs273 = errors;
-if(errors === _errs273){
-if(!(data127 && typeof data127 == "object" && !Array.isArray(data127))){
+let data129 = data["role.changed"];
+const _errs278 = errors;
+if(errors === _errs278){
+if(!(data129 && typeof data129 == "object" && !Array.isArray(data129))){
 validate71.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs273 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["role.deleted"] !== undefined){
-let data128 = data["role.deleted"];
-const _errs275 = errors;
-if(errors === _errs275){
-if(!(data128 && typeof data128 == "object" && !Array.isArray(data128))){
-validate71.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs275 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.dead"] !== undefined){
-const _errs277 = errors;
-if(!(validate102(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs277 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs278 = errors;
-if(!(validate102(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs278 === errors;
 }
@@ -9748,24 +9749,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.retried"] !== undefined){
-const _errs279 = errors;
-if(!(validate102(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs279 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data132 = data["sign_in_provider.created"];
+if(data["role.deleted"] !== undefined){
+let data130 = data["role.deleted"];
 const _errs280 = errors;
 if(errors === _errs280){
-if(!(data132 && typeof data132 == "object" && !Array.isArray(data132))){
-validate71.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data130 && typeof data130 == "object" && !Array.isArray(data130))){
+validate71.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9775,14 +9764,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data133 = data["sign_in_provider.changed"];
+if(data["job.dead"] !== undefined){
 const _errs282 = errors;
-if(errors === _errs282){
-if(!(data133 && typeof data133 == "object" && !Array.isArray(data133))){
-validate71.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate102(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs282 === errors;
 }
@@ -9790,14 +9776,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data134 = data["sign_in_provider.deleted"];
-const _errs284 = errors;
-if(errors === _errs284){
-if(!(data134 && typeof data134 == "object" && !Array.isArray(data134))){
-validate71.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["job.cancelled"] !== undefined){
+const _errs283 = errors;
+if(!(validate102(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs283 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["job.retried"] !== undefined){
+const _errs284 = errors;
+if(!(validate102(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate102.errors : vErrors.concat(validate102.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs284 === errors;
 }
@@ -9805,23 +9800,29 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.changed"] !== undefined){
-const _errs286 = errors;
-if(!(validate86(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
+if(data["sign_in_provider.created"] !== undefined){
+let data134 = data["sign_in_provider.created"];
+const _errs285 = errors;
+if(errors === _errs285){
+if(!(data134 && typeof data134 == "object" && !Array.isArray(data134))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
 }
-var valid0 = _errs286 === errors;
+}
+var valid0 = _errs285 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.deleted"] !== undefined){
+if(data["sign_in_provider.changed"] !== undefined){
+let data135 = data["sign_in_provider.changed"];
 const _errs287 = errors;
-if(!(validate86(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
-vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
-errors = vErrors.length;
+if(errors === _errs287){
+if(!(data135 && typeof data135 == "object" && !Array.isArray(data135))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs287 === errors;
 }
@@ -9829,29 +9830,68 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data136 = data["sign_in_provider.deleted"];
+const _errs289 = errors;
+if(errors === _errs289){
+if(!(data136 && typeof data136 == "object" && !Array.isArray(data136))){
+validate71.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs289 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs291 = errors;
+if(!(validate86(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs291 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.deleted"] !== undefined){
+const _errs292 = errors;
+if(!(validate86(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs292 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["credential.key_rotated"] !== undefined){
-let data137 = data["credential.key_rotated"];
-const _errs288 = errors;
-if(errors === _errs288){
-if(data137 && typeof data137 == "object" && !Array.isArray(data137)){
-let missing28;
-if(((data137.keyId === undefined) && (missing28 = "keyId")) || ((data137.count === undefined) && (missing28 = "count"))){
-validate71.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing28},message:"must have required property '"+missing28+"'"}];
+let data139 = data["credential.key_rotated"];
+const _errs293 = errors;
+if(errors === _errs293){
+if(data139 && typeof data139 == "object" && !Array.isArray(data139)){
+let missing29;
+if(((data139.keyId === undefined) && (missing29 = "keyId")) || ((data139.count === undefined) && (missing29 = "count"))){
+validate71.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
 return false;
 }
 else {
-if(data137.keyId !== undefined){
-let data138 = data137.keyId;
-const _errs290 = errors;
-const _errs291 = errors;
-if(errors === _errs291){
-if(typeof data138 === "string"){
-if(data138.length > 64 && func2(data138) > 64){
+if(data139.keyId !== undefined){
+let data140 = data139.keyId;
+const _errs295 = errors;
+const _errs296 = errors;
+if(errors === _errs296){
+if(typeof data140 === "string"){
+if(data140.length > 64 && func2(data140) > 64){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data138.length < 1){
+if(data140.length < 1){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -9862,32 +9902,32 @@ validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",
 return false;
 }
 }
-var valid69 = _errs290 === errors;
+var valid71 = _errs295 === errors;
 }
 else {
-var valid69 = true;
+var valid71 = true;
 }
-if(valid69){
-if(data137.count !== undefined){
-let data139 = data137.count;
-const _errs293 = errors;
-const _errs294 = errors;
-if(!(((typeof data139 == "number") && (!(data139 % 1) && !isNaN(data139))) && (isFinite(data139)))){
+if(valid71){
+if(data139.count !== undefined){
+let data141 = data139.count;
+const _errs298 = errors;
+const _errs299 = errors;
+if(!(((typeof data141 == "number") && (!(data141 % 1) && !isNaN(data141))) && (isFinite(data141)))){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs294){
-if((typeof data139 == "number") && (isFinite(data139))){
-if(data139 < 0 || isNaN(data139)){
+if(errors === _errs299){
+if((typeof data141 == "number") && (isFinite(data141))){
+if(data141 < 0 || isNaN(data141)){
 validate71.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid69 = _errs293 === errors;
+var valid71 = _errs298 === errors;
 }
 else {
-var valid69 = true;
+var valid71 = true;
 }
 }
 }
@@ -9897,39 +9937,39 @@ validate71.errors = [{instancePath:instancePath+"/credential.key_rotated",schema
 return false;
 }
 }
-var valid0 = _errs288 === errors;
+var valid0 = _errs293 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data140 = data["personal_credential.changed"];
-const _errs296 = errors;
-if(errors === _errs296){
-if(data140 && typeof data140 == "object" && !Array.isArray(data140)){
-let missing29;
-if((data140.name === undefined) && (missing29 = "name")){
-validate71.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
+let data142 = data["personal_credential.changed"];
+const _errs301 = errors;
+if(errors === _errs301){
+if(data142 && typeof data142 == "object" && !Array.isArray(data142)){
+let missing30;
+if((data142.name === undefined) && (missing30 = "name")){
+validate71.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
 return false;
 }
 else {
-if(data140.name !== undefined){
-let data141 = data140.name;
-const _errs299 = errors;
-if(errors === _errs299){
-if(typeof data141 === "string"){
-if(data141.length > 100 && func2(data141) > 100){
+if(data142.name !== undefined){
+let data143 = data142.name;
+const _errs304 = errors;
+if(errors === _errs304){
+if(typeof data143 === "string"){
+if(data143.length > 100 && func2(data143) > 100){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data141.length < 1){
+if(data143.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data141)){
+if(!pattern25.test(data143)){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -9949,39 +9989,39 @@ validate71.errors = [{instancePath:instancePath+"/personal_credential.changed",s
 return false;
 }
 }
-var valid0 = _errs296 === errors;
+var valid0 = _errs301 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data142 = data["personal_credential.deleted"];
-const _errs301 = errors;
-if(errors === _errs301){
-if(data142 && typeof data142 == "object" && !Array.isArray(data142)){
-let missing30;
-if((data142.name === undefined) && (missing30 = "name")){
-validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
+let data144 = data["personal_credential.deleted"];
+const _errs306 = errors;
+if(errors === _errs306){
+if(data144 && typeof data144 == "object" && !Array.isArray(data144)){
+let missing31;
+if((data144.name === undefined) && (missing31 = "name")){
+validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
 return false;
 }
 else {
-if(data142.name !== undefined){
-let data143 = data142.name;
-const _errs304 = errors;
-if(errors === _errs304){
-if(typeof data143 === "string"){
-if(data143.length > 100 && func2(data143) > 100){
+if(data144.name !== undefined){
+let data145 = data144.name;
+const _errs309 = errors;
+if(errors === _errs309){
+if(typeof data145 === "string"){
+if(data145.length > 100 && func2(data145) > 100){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data143.length < 1){
+if(data145.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data143)){
+if(!pattern25.test(data145)){
 validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -10001,39 +10041,39 @@ validate71.errors = [{instancePath:instancePath+"/personal_credential.deleted",s
 return false;
 }
 }
-var valid0 = _errs301 === errors;
+var valid0 = _errs306 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data144 = data["personal_sign_in.started"];
-const _errs306 = errors;
-if(errors === _errs306){
-if(data144 && typeof data144 == "object" && !Array.isArray(data144)){
-let missing31;
-if((data144.agentType === undefined) && (missing31 = "agentType")){
-validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
+let data146 = data["personal_sign_in.started"];
+const _errs311 = errors;
+if(errors === _errs311){
+if(data146 && typeof data146 == "object" && !Array.isArray(data146)){
+let missing32;
+if((data146.agentType === undefined) && (missing32 = "agentType")){
+validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
 return false;
 }
 else {
-if(data144.agentType !== undefined){
-let data145 = data144.agentType;
-const _errs309 = errors;
-if(errors === _errs309){
-if(typeof data145 === "string"){
-if(data145.length > 64 && func2(data145) > 64){
+if(data146.agentType !== undefined){
+let data147 = data146.agentType;
+const _errs314 = errors;
+if(errors === _errs314){
+if(typeof data147 === "string"){
+if(data147.length > 64 && func2(data147) > 64){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data145.length < 1){
+if(data147.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern1.test(data145)){
+if(!pattern1.test(data147)){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -10053,39 +10093,39 @@ validate71.errors = [{instancePath:instancePath+"/personal_sign_in.started",sche
 return false;
 }
 }
-var valid0 = _errs306 === errors;
+var valid0 = _errs311 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data146 = data["personal_sign_in.created"];
-const _errs311 = errors;
-if(errors === _errs311){
-if(data146 && typeof data146 == "object" && !Array.isArray(data146)){
-let missing32;
-if((data146.agentType === undefined) && (missing32 = "agentType")){
-validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
+let data148 = data["personal_sign_in.created"];
+const _errs316 = errors;
+if(errors === _errs316){
+if(data148 && typeof data148 == "object" && !Array.isArray(data148)){
+let missing33;
+if((data148.agentType === undefined) && (missing33 = "agentType")){
+validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
 return false;
 }
 else {
-if(data146.agentType !== undefined){
-let data147 = data146.agentType;
-const _errs314 = errors;
-if(errors === _errs314){
-if(typeof data147 === "string"){
-if(data147.length > 64 && func2(data147) > 64){
+if(data148.agentType !== undefined){
+let data149 = data148.agentType;
+const _errs319 = errors;
+if(errors === _errs319){
+if(typeof data149 === "string"){
+if(data149.length > 64 && func2(data149) > 64){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data147.length < 1){
+if(data149.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern1.test(data147)){
+if(!pattern1.test(data149)){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -10105,39 +10145,39 @@ validate71.errors = [{instancePath:instancePath+"/personal_sign_in.created",sche
 return false;
 }
 }
-var valid0 = _errs311 === errors;
+var valid0 = _errs316 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data148 = data["personal_sign_in.deleted"];
-const _errs316 = errors;
-if(errors === _errs316){
-if(data148 && typeof data148 == "object" && !Array.isArray(data148)){
-let missing33;
-if((data148.agentType === undefined) && (missing33 = "agentType")){
-validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
+let data150 = data["personal_sign_in.deleted"];
+const _errs321 = errors;
+if(errors === _errs321){
+if(data150 && typeof data150 == "object" && !Array.isArray(data150)){
+let missing34;
+if((data150.agentType === undefined) && (missing34 = "agentType")){
+validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
 return false;
 }
 else {
-if(data148.agentType !== undefined){
-let data149 = data148.agentType;
-const _errs319 = errors;
-if(errors === _errs319){
-if(typeof data149 === "string"){
-if(data149.length > 64 && func2(data149) > 64){
+if(data150.agentType !== undefined){
+let data151 = data150.agentType;
+const _errs324 = errors;
+if(errors === _errs324){
+if(typeof data151 === "string"){
+if(data151.length > 64 && func2(data151) > 64){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data149.length < 1){
+if(data151.length < 1){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern1.test(data149)){
+if(!pattern1.test(data151)){
 validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -10157,74 +10197,35 @@ validate71.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",sche
 return false;
 }
 }
-var valid0 = _errs316 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.connected"] !== undefined){
-let data150 = data["integration.connected"];
-const _errs321 = errors;
-if(errors === _errs321){
-if(!(data150 && typeof data150 == "object" && !Array.isArray(data150))){
-validate71.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs321 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["integration.connected"] !== undefined){
+let data152 = data["integration.connected"];
+const _errs326 = errors;
+if(errors === _errs326){
+if(!(data152 && typeof data152 == "object" && !Array.isArray(data152))){
+validate71.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs326 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["integration.changed"] !== undefined){
-let data151 = data["integration.changed"];
-const _errs323 = errors;
-if(errors === _errs323){
-if(!(data151 && typeof data151 == "object" && !Array.isArray(data151))){
+let data153 = data["integration.changed"];
+const _errs328 = errors;
+if(errors === _errs328){
+if(!(data153 && typeof data153 == "object" && !Array.isArray(data153))){
 validate71.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
-}
-var valid0 = _errs323 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["integration.disconnected"] !== undefined){
-let data152 = data["integration.disconnected"];
-const _errs325 = errors;
-if(errors === _errs325){
-if(!(data152 && typeof data152 == "object" && !Array.isArray(data152))){
-validate71.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs325 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["issue.created"] !== undefined){
-const _errs327 = errors;
-if(!(validate108(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
-vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs327 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["comment.created"] !== undefined){
-const _errs328 = errors;
-if(!(validate108(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
-vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
-errors = vErrors.length;
 }
 var valid0 = _errs328 === errors;
 }
@@ -10232,24 +10233,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["pull_request.created"] !== undefined){
-const _errs329 = errors;
-if(!(validate108(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
-vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs329 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["webhook.created"] !== undefined){
-let data156 = data["webhook.created"];
+if(data["integration.disconnected"] !== undefined){
+let data154 = data["integration.disconnected"];
 const _errs330 = errors;
 if(errors === _errs330){
-if(!(data156 && typeof data156 == "object" && !Array.isArray(data156))){
-validate71.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data154 && typeof data154 == "object" && !Array.isArray(data154))){
+validate71.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10259,14 +10248,11 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.changed"] !== undefined){
-let data157 = data["webhook.changed"];
+if(data["issue.created"] !== undefined){
 const _errs332 = errors;
-if(errors === _errs332){
-if(!(data157 && typeof data157 == "object" && !Array.isArray(data157))){
-validate71.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
+if(!(validate108(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs332 === errors;
 }
@@ -10274,14 +10260,23 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["webhook.rotated"] !== undefined){
-let data158 = data["webhook.rotated"];
-const _errs334 = errors;
-if(errors === _errs334){
-if(!(data158 && typeof data158 == "object" && !Array.isArray(data158))){
-validate71.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
+if(data["comment.created"] !== undefined){
+const _errs333 = errors;
+if(!(validate108(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
+errors = vErrors.length;
 }
+var valid0 = _errs333 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["pull_request.created"] !== undefined){
+const _errs334 = errors;
+if(!(validate108(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
+vErrors = vErrors === null ? validate108.errors : vErrors.concat(validate108.errors);
+errors = vErrors.length;
 }
 var valid0 = _errs334 === errors;
 }
@@ -10289,46 +10284,91 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["webhook.created"] !== undefined){
+let data158 = data["webhook.created"];
+const _errs335 = errors;
+if(errors === _errs335){
+if(!(data158 && typeof data158 == "object" && !Array.isArray(data158))){
+validate71.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs335 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.changed"] !== undefined){
+let data159 = data["webhook.changed"];
+const _errs337 = errors;
+if(errors === _errs337){
+if(!(data159 && typeof data159 == "object" && !Array.isArray(data159))){
+validate71.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs337 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["webhook.rotated"] !== undefined){
+let data160 = data["webhook.rotated"];
+const _errs339 = errors;
+if(errors === _errs339){
+if(!(data160 && typeof data160 == "object" && !Array.isArray(data160))){
+validate71.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs339 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["webhook.disabled"] !== undefined){
-let data159 = data["webhook.disabled"];
-const _errs336 = errors;
-if(errors === _errs336){
-if(data159 && typeof data159 == "object" && !Array.isArray(data159)){
-let missing34;
-if(((data159.reason === undefined) && (missing34 = "reason")) || ((data159.owner === undefined) && (missing34 = "owner"))){
-validate71.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
+let data161 = data["webhook.disabled"];
+const _errs341 = errors;
+if(errors === _errs341){
+if(data161 && typeof data161 == "object" && !Array.isArray(data161)){
+let missing35;
+if(((data161.reason === undefined) && (missing35 = "reason")) || ((data161.owner === undefined) && (missing35 = "owner"))){
+validate71.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
 return false;
 }
 else {
-if(data159.reason !== undefined){
-let data160 = data159.reason;
-const _errs338 = errors;
-if(typeof data160 !== "string"){
+if(data161.reason !== undefined){
+let data162 = data161.reason;
+const _errs343 = errors;
+if(typeof data162 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data160 === "gone") || (data160 === "failing"))){
+if(!((data162 === "gone") || (data162 === "failing"))){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema115.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid82 = _errs338 === errors;
+var valid84 = _errs343 === errors;
 }
 else {
-var valid82 = true;
+var valid84 = true;
 }
-if(valid82){
-if(data159.owner !== undefined){
-let data161 = data159.owner;
-const _errs340 = errors;
-const _errs341 = errors;
-if(errors === _errs341){
-if(typeof data161 === "string"){
-if(data161.length > 255 && func2(data161) > 255){
+if(valid84){
+if(data161.owner !== undefined){
+let data163 = data161.owner;
+const _errs345 = errors;
+const _errs346 = errors;
+if(errors === _errs346){
+if(typeof data163 === "string"){
+if(data163.length > 255 && func2(data163) > 255){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data161.length < 1){
+if(data163.length < 1){
 validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -10339,10 +10379,10 @@ validate71.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schema
 return false;
 }
 }
-var valid82 = _errs340 === errors;
+var valid84 = _errs345 === errors;
 }
 else {
-var valid82 = true;
+var valid84 = true;
 }
 }
 }
@@ -10352,59 +10392,59 @@ validate71.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs336 === errors;
+var valid0 = _errs341 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data162 = data["webhook.tested"];
-const _errs343 = errors;
-if(errors === _errs343){
-if(!(data162 && typeof data162 == "object" && !Array.isArray(data162))){
+let data164 = data["webhook.tested"];
+const _errs348 = errors;
+if(errors === _errs348){
+if(!(data164 && typeof data164 == "object" && !Array.isArray(data164))){
 validate71.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs343 === errors;
+var valid0 = _errs348 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data163 = data["webhook.deleted"];
-const _errs345 = errors;
-if(errors === _errs345){
-if(!(data163 && typeof data163 == "object" && !Array.isArray(data163))){
+let data165 = data["webhook.deleted"];
+const _errs350 = errors;
+if(errors === _errs350){
+if(!(data165 && typeof data165 == "object" && !Array.isArray(data165))){
 validate71.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs345 === errors;
+var valid0 = _errs350 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data164 = data["credits.granted"];
-const _errs347 = errors;
-if(errors === _errs347){
-if(data164 && typeof data164 == "object" && !Array.isArray(data164)){
-let missing35;
-if((data164.amount === undefined) && (missing35 = "amount")){
-validate71.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
+let data166 = data["credits.granted"];
+const _errs352 = errors;
+if(errors === _errs352){
+if(data166 && typeof data166 == "object" && !Array.isArray(data166)){
+let missing36;
+if((data166.amount === undefined) && (missing36 = "amount")){
+validate71.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
 return false;
 }
 else {
-if(data164.amount !== undefined){
-let data165 = data164.amount;
-const _errs350 = errors;
-if(errors === _errs350){
-if(typeof data165 === "string"){
-if(!pattern4.test(data165)){
+if(data166.amount !== undefined){
+let data167 = data166.amount;
+const _errs355 = errors;
+if(errors === _errs355){
+if(typeof data167 === "string"){
+if(!pattern4.test(data167)){
 validate71.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -10422,45 +10462,45 @@ validate71.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs347 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["budget.changed"] !== undefined){
-let data166 = data["budget.changed"];
-const _errs352 = errors;
-if(errors === _errs352){
-if(!(data166 && typeof data166 == "object" && !Array.isArray(data166))){
-validate71.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs352 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data["budget.changed"] !== undefined){
+let data168 = data["budget.changed"];
+const _errs357 = errors;
+if(errors === _errs357){
+if(!(data168 && typeof data168 == "object" && !Array.isArray(data168))){
+validate71.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs357 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data167 = data["budget.exceeded"];
-const _errs354 = errors;
-if(errors === _errs354){
-if(data167 && typeof data167 == "object" && !Array.isArray(data167)){
-let missing36;
-if((data167.period === undefined) && (missing36 = "period")){
-validate71.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
+let data169 = data["budget.exceeded"];
+const _errs359 = errors;
+if(errors === _errs359){
+if(data169 && typeof data169 == "object" && !Array.isArray(data169)){
+let missing37;
+if((data169.period === undefined) && (missing37 = "period")){
+validate71.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
 return false;
 }
 else {
-if(data167.period !== undefined){
-let data168 = data167.period;
-if(typeof data168 !== "string"){
+if(data169.period !== undefined){
+let data170 = data169.period;
+if(typeof data170 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data168 === "day") || (data168 === "month"))){
+if(!((data170 === "day") || (data170 === "month"))){
 validate71.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema115.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
@@ -10472,108 +10512,108 @@ validate71.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs354 === errors;
+var valid0 = _errs359 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.created"] !== undefined){
-let data169 = data["automation.created"];
-const _errs358 = errors;
-if(errors === _errs358){
-if(!(data169 && typeof data169 == "object" && !Array.isArray(data169))){
+let data171 = data["automation.created"];
+const _errs363 = errors;
+if(errors === _errs363){
+if(!(data171 && typeof data171 == "object" && !Array.isArray(data171))){
 validate71.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs358 === errors;
+var valid0 = _errs363 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.changed"] !== undefined){
-let data170 = data["automation.changed"];
-const _errs360 = errors;
-if(errors === _errs360){
-if(!(data170 && typeof data170 == "object" && !Array.isArray(data170))){
+let data172 = data["automation.changed"];
+const _errs365 = errors;
+if(errors === _errs365){
+if(!(data172 && typeof data172 == "object" && !Array.isArray(data172))){
 validate71.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs360 === errors;
+var valid0 = _errs365 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.paused"] !== undefined){
-let data171 = data["automation.paused"];
-const _errs362 = errors;
-if(errors === _errs362){
-if(!(data171 && typeof data171 == "object" && !Array.isArray(data171))){
+let data173 = data["automation.paused"];
+const _errs367 = errors;
+if(errors === _errs367){
+if(!(data173 && typeof data173 == "object" && !Array.isArray(data173))){
 validate71.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs362 === errors;
+var valid0 = _errs367 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.resumed"] !== undefined){
-let data172 = data["automation.resumed"];
-const _errs364 = errors;
-if(errors === _errs364){
-if(!(data172 && typeof data172 == "object" && !Array.isArray(data172))){
+let data174 = data["automation.resumed"];
+const _errs369 = errors;
+if(errors === _errs369){
+if(!(data174 && typeof data174 == "object" && !Array.isArray(data174))){
 validate71.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs364 === errors;
+var valid0 = _errs369 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation.deleted"] !== undefined){
-let data173 = data["automation.deleted"];
-const _errs366 = errors;
-if(errors === _errs366){
-if(!(data173 && typeof data173 == "object" && !Array.isArray(data173))){
+let data175 = data["automation.deleted"];
+const _errs371 = errors;
+if(errors === _errs371){
+if(!(data175 && typeof data175 == "object" && !Array.isArray(data175))){
 validate71.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs366 === errors;
+var valid0 = _errs371 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.created"] !== undefined){
-let data174 = data["automation_run.created"];
-const _errs368 = errors;
-if(errors === _errs368){
-if(data174 && typeof data174 == "object" && !Array.isArray(data174)){
-let missing37;
-if(((data174.runId === undefined) && (missing37 = "runId")) || ((data174.cause === undefined) && (missing37 = "cause"))){
-validate71.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
+let data176 = data["automation_run.created"];
+const _errs373 = errors;
+if(errors === _errs373){
+if(data176 && typeof data176 == "object" && !Array.isArray(data176)){
+let missing38;
+if(((data176.runId === undefined) && (missing38 = "runId")) || ((data176.cause === undefined) && (missing38 = "cause"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
 return false;
 }
 else {
-if(data174.runId !== undefined){
-let data175 = data174.runId;
-const _errs370 = errors;
-const _errs371 = errors;
-if(typeof data175 === "string"){
-func3(data175, data174, "runId");
+if(data176.runId !== undefined){
+let data177 = data176.runId;
+const _errs375 = errors;
+const _errs376 = errors;
+if(typeof data177 === "string"){
+func3(data177, data176, "runId");
 }
-if(errors === _errs371){
-if(typeof data175 === "string"){
-if(!pattern0.test(data175)){
+if(errors === _errs376){
+if(typeof data177 === "string"){
+if(!pattern0.test(data177)){
 validate71.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10583,27 +10623,27 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.created/runId",
 return false;
 }
 }
-var valid87 = _errs370 === errors;
+var valid89 = _errs375 === errors;
 }
 else {
-var valid87 = true;
+var valid89 = true;
 }
-if(valid87){
-if(data174.cause !== undefined){
-let data176 = data174.cause;
-const _errs373 = errors;
-if(typeof data176 !== "string"){
+if(valid89){
+if(data176.cause !== undefined){
+let data178 = data176.cause;
+const _errs378 = errors;
+if(typeof data178 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data176 === "schedule") || (data176 === "interval")) || (data176 === "event")) || (data176 === "webhook")) || (data176 === "user"))){
-validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema193.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((data178 === "schedule") || (data178 === "interval")) || (data178 === "event")) || (data178 === "webhook")) || (data178 === "user"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema194.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid87 = _errs373 === errors;
+var valid89 = _errs378 === errors;
 }
 else {
-var valid87 = true;
+var valid89 = true;
 }
 }
 }
@@ -10613,57 +10653,57 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.created",schema
 return false;
 }
 }
-var valid0 = _errs368 === errors;
+var valid0 = _errs373 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.started"] !== undefined){
-const _errs376 = errors;
+const _errs381 = errors;
 if(!(validate112(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs376 === errors;
+var valid0 = _errs381 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.waiting"] !== undefined){
-const _errs377 = errors;
+const _errs382 = errors;
 if(!(validate112(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs377 === errors;
+var valid0 = _errs382 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.decided"] !== undefined){
-let data179 = data["automation_run.decided"];
-const _errs378 = errors;
-if(errors === _errs378){
-if(data179 && typeof data179 == "object" && !Array.isArray(data179)){
-let missing38;
-if(((data179.runId === undefined) && (missing38 = "runId")) || ((data179.approved === undefined) && (missing38 = "approved"))){
-validate71.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
+let data181 = data["automation_run.decided"];
+const _errs383 = errors;
+if(errors === _errs383){
+if(data181 && typeof data181 == "object" && !Array.isArray(data181)){
+let missing39;
+if(((data181.runId === undefined) && (missing39 = "runId")) || ((data181.approved === undefined) && (missing39 = "approved"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
-if(data179.runId !== undefined){
-let data180 = data179.runId;
-const _errs380 = errors;
-const _errs381 = errors;
-if(typeof data180 === "string"){
-func3(data180, data179, "runId");
+if(data181.runId !== undefined){
+let data182 = data181.runId;
+const _errs385 = errors;
+const _errs386 = errors;
+if(typeof data182 === "string"){
+func3(data182, data181, "runId");
 }
-if(errors === _errs381){
-if(typeof data180 === "string"){
-if(!pattern0.test(data180)){
+if(errors === _errs386){
+if(typeof data182 === "string"){
+if(!pattern0.test(data182)){
 validate71.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10673,22 +10713,22 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.decided/runId",
 return false;
 }
 }
-var valid90 = _errs380 === errors;
+var valid92 = _errs385 === errors;
 }
 else {
-var valid90 = true;
+var valid92 = true;
 }
-if(valid90){
-if(data179.approved !== undefined){
-const _errs383 = errors;
-if(typeof data179.approved !== "boolean"){
+if(valid92){
+if(data181.approved !== undefined){
+const _errs388 = errors;
+if(typeof data181.approved !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid90 = _errs383 === errors;
+var valid92 = _errs388 === errors;
 }
 else {
-var valid90 = true;
+var valid92 = true;
 }
 }
 }
@@ -10698,45 +10738,45 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.decided",schema
 return false;
 }
 }
-var valid0 = _errs378 === errors;
+var valid0 = _errs383 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs385 = errors;
+const _errs390 = errors;
 if(!(validate112(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs385 === errors;
+var valid0 = _errs390 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data183 = data["automation_run.failed"];
-const _errs386 = errors;
-if(errors === _errs386){
-if(data183 && typeof data183 == "object" && !Array.isArray(data183)){
-let missing39;
-if(((data183.runId === undefined) && (missing39 = "runId")) || ((data183.code === undefined) && (missing39 = "code"))){
-validate71.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
+let data185 = data["automation_run.failed"];
+const _errs391 = errors;
+if(errors === _errs391){
+if(data185 && typeof data185 == "object" && !Array.isArray(data185)){
+let missing40;
+if(((data185.runId === undefined) && (missing40 = "runId")) || ((data185.code === undefined) && (missing40 = "code"))){
+validate71.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
 return false;
 }
 else {
-if(data183.runId !== undefined){
-let data184 = data183.runId;
-const _errs388 = errors;
-const _errs389 = errors;
-if(typeof data184 === "string"){
-func3(data184, data183, "runId");
+if(data185.runId !== undefined){
+let data186 = data185.runId;
+const _errs393 = errors;
+const _errs394 = errors;
+if(typeof data186 === "string"){
+func3(data186, data185, "runId");
 }
-if(errors === _errs389){
-if(typeof data184 === "string"){
-if(!pattern0.test(data184)){
+if(errors === _errs394){
+if(typeof data186 === "string"){
+if(!pattern0.test(data186)){
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10746,27 +10786,27 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.failed/runId",s
 return false;
 }
 }
-var valid92 = _errs388 === errors;
+var valid94 = _errs393 === errors;
 }
 else {
-var valid92 = true;
+var valid94 = true;
 }
-if(valid92){
-if(data183.code !== undefined){
-let data185 = data183.code;
-const _errs391 = errors;
-if(typeof data185 !== "string"){
+if(valid94){
+if(data185.code !== undefined){
+let data187 = data185.code;
+const _errs396 = errors;
+if(typeof data187 !== "string"){
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data185 === "INVALID_JSON") || (data185 === "INVALID_MESSAGE")) || (data185 === "INVALID_REQUEST")) || (data185 === "METHOD_NOT_FOUND")) || (data185 === "REQUEST_CANCELLED")) || (data185 === "MESSAGE_TOO_LARGE")) || (data185 === "UNAUTHENTICATED")) || (data185 === "AUTH_FAILED")) || (data185 === "AUTH_TIMEOUT")) || (data185 === "AUTH_RATE_LIMITED")) || (data185 === "FORBIDDEN")) || (data185 === "STEP_UP_REQUIRED")) || (data185 === "RATE_LIMITED")) || (data185 === "PROTOCOL_VERSION_MISMATCH")) || (data185 === "SESSION_NOT_FOUND")) || (data185 === "SESSION_ARCHIVED")) || (data185 === "INVALID_STATE")) || (data185 === "TURN_IN_PROGRESS")) || (data185 === "NO_ACTIVE_TURN")) || (data185 === "QUESTION_NOT_FOUND")) || (data185 === "FILE_NOT_FOUND")) || (data185 === "ITERATION_NOT_FOUND")) || (data185 === "PATH_OUTSIDE_WORKSPACE")) || (data185 === "FILE_TOO_LARGE")) || (data185 === "RANGE_NOT_SATISFIABLE")) || (data185 === "QUOTA_EXCEEDED")) || (data185 === "UNSUPPORTED_MEDIA_TYPE")) || (data185 === "OBJECTS_UNAVAILABLE")) || (data185 === "QUEUE_FULL")) || (data185 === "TURN_NOT_QUEUED")) || (data185 === "AGENT_NOT_FOUND")) || (data185 === "AGENT_UNAVAILABLE")) || (data185 === "AGENT_FAILED")) || (data185 === "UPSTREAM_TIMEOUT")) || (data185 === "GATEWAY_RESTARTED")) || (data185 === "INSUFFICIENT_CREDITS")) || (data185 === "BUDGET_EXCEEDED")) || (data185 === "ROOM_NOT_FOUND")) || (data185 === "ROOM_EXISTS")) || (data185 === "ROOM_FULL")) || (data185 === "JOIN_DENIED")) || (data185 === "EVENT_NOT_ALLOWED")) || (data185 === "VALIDATION_FAILED")) || (data185 === "MEMBER_NOT_FOUND")) || (data185 === "LAST_OWNER")) || (data185 === "TENANT_SUSPENDED")) || (data185 === "TENANT_ARCHIVED")) || (data185 === "NOT_FOUND")) || (data185 === "CONFLICT")) || (data185 === "VERSION_CONFLICT")) || (data185 === "PRECONDITION_FAILED")) || (data185 === "INTEGRATION_NOT_CONNECTED")) || (data185 === "INTEGRATION_REFUSED")) || (data185 === "INTEGRATION_UNAVAILABLE")) || (data185 === "CONFIG_UNAVAILABLE")) || (data185 === "COMPACTED")) || (data185 === "SLOW_CONSUMER")) || (data185 === "SHUTTING_DOWN")) || (data185 === "OWNER_UNAVAILABLE")) || (data185 === "OUTCOME_UNKNOWN")) || (data185 === "INTERNAL"))){
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data187 === "INVALID_JSON") || (data187 === "INVALID_MESSAGE")) || (data187 === "INVALID_REQUEST")) || (data187 === "METHOD_NOT_FOUND")) || (data187 === "REQUEST_CANCELLED")) || (data187 === "MESSAGE_TOO_LARGE")) || (data187 === "UNAUTHENTICATED")) || (data187 === "AUTH_FAILED")) || (data187 === "AUTH_TIMEOUT")) || (data187 === "AUTH_RATE_LIMITED")) || (data187 === "FORBIDDEN")) || (data187 === "STEP_UP_REQUIRED")) || (data187 === "RATE_LIMITED")) || (data187 === "PROTOCOL_VERSION_MISMATCH")) || (data187 === "SESSION_NOT_FOUND")) || (data187 === "SESSION_ARCHIVED")) || (data187 === "INVALID_STATE")) || (data187 === "TURN_IN_PROGRESS")) || (data187 === "NO_ACTIVE_TURN")) || (data187 === "QUESTION_NOT_FOUND")) || (data187 === "FILE_NOT_FOUND")) || (data187 === "ITERATION_NOT_FOUND")) || (data187 === "PATH_OUTSIDE_WORKSPACE")) || (data187 === "FILE_TOO_LARGE")) || (data187 === "RANGE_NOT_SATISFIABLE")) || (data187 === "QUOTA_EXCEEDED")) || (data187 === "UNSUPPORTED_MEDIA_TYPE")) || (data187 === "OBJECTS_UNAVAILABLE")) || (data187 === "QUEUE_FULL")) || (data187 === "TURN_NOT_QUEUED")) || (data187 === "AGENT_NOT_FOUND")) || (data187 === "AGENT_UNAVAILABLE")) || (data187 === "AGENT_FAILED")) || (data187 === "UPSTREAM_TIMEOUT")) || (data187 === "GATEWAY_RESTARTED")) || (data187 === "INSUFFICIENT_CREDITS")) || (data187 === "BUDGET_EXCEEDED")) || (data187 === "ROOM_NOT_FOUND")) || (data187 === "ROOM_EXISTS")) || (data187 === "ROOM_FULL")) || (data187 === "JOIN_DENIED")) || (data187 === "EVENT_NOT_ALLOWED")) || (data187 === "VALIDATION_FAILED")) || (data187 === "MEMBER_NOT_FOUND")) || (data187 === "LAST_OWNER")) || (data187 === "TENANT_SUSPENDED")) || (data187 === "TENANT_ARCHIVED")) || (data187 === "NOT_FOUND")) || (data187 === "CONFLICT")) || (data187 === "VERSION_CONFLICT")) || (data187 === "PRECONDITION_FAILED")) || (data187 === "INTEGRATION_NOT_CONNECTED")) || (data187 === "INTEGRATION_REFUSED")) || (data187 === "INTEGRATION_UNAVAILABLE")) || (data187 === "CONFIG_UNAVAILABLE")) || (data187 === "COMPACTED")) || (data187 === "SLOW_CONSUMER")) || (data187 === "SHUTTING_DOWN")) || (data187 === "OWNER_UNAVAILABLE")) || (data187 === "OUTCOME_UNKNOWN")) || (data187 === "INTERNAL"))){
 validate71.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid92 = _errs391 === errors;
+var valid94 = _errs396 === errors;
 }
 else {
-var valid92 = true;
+var valid94 = true;
 }
 }
 }
@@ -10776,84 +10816,84 @@ validate71.errors = [{instancePath:instancePath+"/automation_run.failed",schemaP
 return false;
 }
 }
-var valid0 = _errs386 === errors;
+var valid0 = _errs391 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.cancelled"] !== undefined){
-const _errs394 = errors;
+const _errs399 = errors;
 if(!(validate112(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
 vErrors = vErrors === null ? validate112.errors : vErrors.concat(validate112.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs394 === errors;
+var valid0 = _errs399 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.created"] !== undefined){
-const _errs395 = errors;
+const _errs400 = errors;
 if(!(validate117(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
 vErrors = vErrors === null ? validate117.errors : vErrors.concat(validate117.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs395 === errors;
+var valid0 = _errs400 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.completed"] !== undefined){
-const _errs396 = errors;
+const _errs401 = errors;
 if(!(validate119(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
 vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs396 === errors;
+var valid0 = _errs401 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["export.failed"] !== undefined){
-let data189 = data["export.failed"];
-const _errs397 = errors;
-if(errors === _errs397){
-if(!(data189 && typeof data189 == "object" && !Array.isArray(data189))){
+let data191 = data["export.failed"];
+const _errs402 = errors;
+if(errors === _errs402){
+if(!(data191 && typeof data191 == "object" && !Array.isArray(data191))){
 validate71.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs397 === errors;
+var valid0 = _errs402 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.created"] !== undefined){
-let data190 = data["import.created"];
-const _errs399 = errors;
-if(errors === _errs399){
-if(data190 && typeof data190 == "object" && !Array.isArray(data190)){
-let missing40;
-if(((data190.fileId === undefined) && (missing40 = "fileId")) || ((data190.dryRun === undefined) && (missing40 = "dryRun"))){
-validate71.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
+let data192 = data["import.created"];
+const _errs404 = errors;
+if(errors === _errs404){
+if(data192 && typeof data192 == "object" && !Array.isArray(data192)){
+let missing41;
+if(((data192.fileId === undefined) && (missing41 = "fileId")) || ((data192.dryRun === undefined) && (missing41 = "dryRun"))){
+validate71.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
 return false;
 }
 else {
-if(data190.fileId !== undefined){
-let data191 = data190.fileId;
-const _errs401 = errors;
-const _errs402 = errors;
-if(typeof data191 === "string"){
-func3(data191, data190, "fileId");
+if(data192.fileId !== undefined){
+let data193 = data192.fileId;
+const _errs406 = errors;
+const _errs407 = errors;
+if(typeof data193 === "string"){
+func3(data193, data192, "fileId");
 }
-if(errors === _errs402){
-if(typeof data191 === "string"){
-if(!pattern0.test(data191)){
+if(errors === _errs407){
+if(typeof data193 === "string"){
+if(!pattern0.test(data193)){
 validate71.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -10863,22 +10903,22 @@ validate71.errors = [{instancePath:instancePath+"/import.created/fileId",schemaP
 return false;
 }
 }
-var valid95 = _errs401 === errors;
+var valid97 = _errs406 === errors;
 }
 else {
-var valid95 = true;
+var valid97 = true;
 }
-if(valid95){
-if(data190.dryRun !== undefined){
-const _errs404 = errors;
-if(typeof data190.dryRun !== "boolean"){
+if(valid97){
+if(data192.dryRun !== undefined){
+const _errs409 = errors;
+if(typeof data192.dryRun !== "boolean"){
 validate71.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid95 = _errs404 === errors;
+var valid97 = _errs409 === errors;
 }
 else {
-var valid95 = true;
+var valid97 = true;
 }
 }
 }
@@ -10888,37 +10928,38 @@ validate71.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/
 return false;
 }
 }
-var valid0 = _errs399 === errors;
+var valid0 = _errs404 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.completed"] !== undefined){
-const _errs406 = errors;
+const _errs411 = errors;
 if(!(validate119(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
 vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs406 === errors;
+var valid0 = _errs411 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["import.failed"] !== undefined){
-let data194 = data["import.failed"];
-const _errs407 = errors;
-if(errors === _errs407){
-if(!(data194 && typeof data194 == "object" && !Array.isArray(data194))){
+let data196 = data["import.failed"];
+const _errs412 = errors;
+if(errors === _errs412){
+if(!(data196 && typeof data196 == "object" && !Array.isArray(data196))){
 validate71.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs407 === errors;
+var valid0 = _errs412 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -11053,8 +11094,8 @@ return errors === 0;
 }
 
 export const PushMessage = validate122;
-const schema205 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
-const schema206 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
+const schema206 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
+const schema207 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
 
 function validate122(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PushMessage" */;
@@ -11293,15 +11334,15 @@ return errors === 0;
 }
 
 export const RoomsFile = validate123;
-const schema207 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
-const schema208 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
-const schema209 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
-const schema210 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
-const schema211 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
-const schema212 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
-const schema227 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
-const schema228 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
-const schema213 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
+const schema208 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
+const schema209 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
+const schema210 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
+const schema211 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
+const schema212 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
+const schema213 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
+const schema228 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
+const schema229 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
+const schema214 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
 
 function validate125(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11353,8 +11394,8 @@ validate125.errors = vErrors;
 return errors === 0;
 }
 
-const schema215 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema216 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const schema216 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema217 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
 const pattern89 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
 
 function validate127(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -11413,9 +11454,9 @@ validate127.errors = vErrors;
 return errors === 0;
 }
 
-const schema217 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
-const schema218 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
-const schema221 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
+const schema218 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
+const schema219 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
+const schema222 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
 
 function validate130(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -11617,9 +11658,9 @@ validate129.errors = vErrors;
 return errors === 0;
 }
 
-const schema222 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
-const schema223 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
-const schema226 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const schema223 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema224 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
+const schema227 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
 const pattern93 = new RegExp("^[A-Za-z0-9._:/-]*$");
 
 function validate134(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
@@ -11933,7 +11974,7 @@ validate124.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec:
 return false;
 }
 if(!((data3 === "public") || (data3 === "private"))){
-validate124.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema212.enum},message:"must be equal to one of the allowed values"}];
+validate124.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema213.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs10 === errors;
@@ -12173,10 +12214,10 @@ return errors === 0;
 }
 
 export const ToAgentHost = validate138;
-const schema229 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"}],"$id":"spec://export/ToAgentHost"};
-const schema251 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
-const schema252 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its heartbeats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
-const schema230 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
+const schema230 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"}],"$id":"spec://export/ToAgentHost"};
+const schema252 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
+const schema253 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its heartbeats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
+const schema231 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
 
 function validate140(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12363,7 +12404,7 @@ validate139.errors = vErrors;
 return errors === 0;
 }
 
-const schema233 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
+const schema234 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
 
 function validate146(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12656,7 +12697,7 @@ validate148.errors = vErrors;
 return errors === 0;
 }
 
-const schema239 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
+const schema240 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
 
 function validate150(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12764,7 +12805,7 @@ validate150.errors = vErrors;
 return errors === 0;
 }
 
-const schema241 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
+const schema242 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
 
 function validate151(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12844,8 +12885,8 @@ validate151.errors = vErrors;
 return errors === 0;
 }
 
-const schema243 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
-const schema246 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
+const schema244 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
+const schema247 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
 
 function validate152(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13073,7 +13114,7 @@ validate152.errors = vErrors;
 return errors === 0;
 }
 
-const schema247 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
+const schema248 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
 
 function validate153(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13153,7 +13194,7 @@ validate153.errors = vErrors;
 return errors === 0;
 }
 
-const schema249 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
+const schema250 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
 
 function validate154(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13236,7 +13277,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!(((((((((((data0 === "start") || (data0 === "command")) || (data0 === "call")) || (data0 === "result")) || (data0 === "taken")) || (data0 === "committed")) || (data0 === "client")) || (data0 === "resume")) || (data0 === "discard")) || (data0 === "end")) || (data0 === "permit"))){
-validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema229.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate138.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema230.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -13414,7 +13455,7 @@ return errors === 0;
 }
 
 export const WebhookNotification = validate164;
-const schema253 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
+const schema254 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
 
 function validate164(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhookNotification" */;

@@ -12,6 +12,7 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "session.deleted",
   "session.rewound",
   "session.file_restored",
+  "session.file_saved",
   "session.committed",
   "session.delivered",
   "session.settings_changed",

@@ -29,6 +29,7 @@ import type {
   FileHistory,
   FileList,
   FileRestored,
+  FileSaved,
   FilesSkipped,
   FlagsChanged,
   GetEvents,
@@ -211,6 +212,7 @@ export type AnyServerEvent =
   | UsageUpdated
   | FileChanged
   | FileRestored
+  | FileSaved
   | FilesSkipped
   | CheckpointCreated
   | CheckpointFailed
@@ -283,6 +285,7 @@ export const DURABLE_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   "usage.updated",
   "file_changed",
   "file_restored",
+  "file_saved",
   "files_skipped",
   "checkpoint.created",
   "checkpoint.failed",

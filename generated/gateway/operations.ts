@@ -179,6 +179,7 @@ import type {
   RoomPage,
   RoomParticipantPage,
   RoomPatch,
+  SavedFile,
   SearchPage,
   SearchQuery,
   SearchSuggestions,
@@ -577,6 +578,27 @@ export interface SessionFilesContentInput {
 }
 
 export type SessionFilesContentResult = { status: 200; body: FileContents };
+
+export interface SessionFilesDownloadInput {
+  sessionId: SessionId;
+  /** Path of the file, relative to the workspace. */
+  path: string;
+}
+
+export type SessionFilesDownloadResult = { status: 200; contentType: "application/octet-stream"; body: ByteStream; headers: { etag: string; "content-disposition": string; "content-length": string } } | { status: 304; headers: { etag: string } };
+
+export interface SessionFilesSaveInput {
+  sessionId: SessionId;
+  /** Path of the file, relative to the workspace. */
+  path: string;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+  body: ReceivedBytes;
+}
+
+export type SessionFilesSaveResult = { status: 200; body: SavedFile; headers: { etag: string } };
 
 export interface SessionFilesHistoryInput {
   sessionId: SessionId;
@@ -2723,7 +2745,23 @@ export interface SessionFilesOperations<Call> {
   /** Returns the current content of a workspace file. Fails with `FILE_TOO_LARGE` if it exceeds `fileBytes`. */
   readonly content: (input: SessionFilesContentInput, call: Call) => Promise<SessionFilesContentResult>;
 
-  /** Lists the stored versions of a workspace file. Files whose changes are not reported by `file_changed` have none. */
+  /**
+   * Downloads the current content of a workspace file of any size. Browsers save it, and never run anything in it. Fails with
+   * `FILE_TOO_LARGE` for a sparse file with more than 1 GiB of holes.
+   */
+  readonly download: (input: SessionFilesDownloadInput, call: Call) => Promise<SessionFilesDownloadResult>;
+
+  /**
+   * Creates or replaces a workspace file, also while a turn runs. Replacing requires `If-Match`, and fails with `PRECONDITION_FAILED`
+   * without it. The file keeps its permissions, and missing folders are created. Both the earlier and the new content get a version, and
+   * `file_saved` reports it. The agent is not informed.
+   *
+   * Fails with `FILE_TOO_LARGE` above `iterationBytes`, with `CONFLICT` if no file can be written at the path, with `FORBIDDEN` below
+   * `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned.
+   */
+  readonly save: (input: SessionFilesSaveInput, call: Call) => Promise<SessionFilesSaveResult>;
+
+  /** Lists the stored versions of a workspace file. Files whose changes no event has reported have none. */
   readonly history: (input: SessionFilesHistoryInput, call: Call) => Promise<SessionFilesHistoryResult>;
 
   /** Returns a stored version of a workspace file. Fails with `FILE_TOO_LARGE` if it exceeds `fileBytes`. */

@@ -30,6 +30,8 @@ export const PATHS = {
   "SessionSettings.update": "/api/v1/sessions/{sessionId}/settings",
   "SessionFiles.list": "/api/v1/sessions/{sessionId}/files",
   "SessionFiles.content": "/api/v1/sessions/{sessionId}/files/content",
+  "SessionFiles.download": "/api/v1/sessions/{sessionId}/files/raw",
+  "SessionFiles.save": "/api/v1/sessions/{sessionId}/files/raw",
   "SessionFiles.history": "/api/v1/sessions/{sessionId}/files/history",
   "SessionFiles.at": "/api/v1/sessions/{sessionId}/files/at/{iteration}",
   "SessionFiles.kept": "/api/v1/sessions/{sessionId}/files/kept/{hash}",

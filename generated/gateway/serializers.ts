@@ -101,6 +101,7 @@ import type {
   FileList,
   FilePage,
   FileRestored,
+  FileSaved,
   FileUsage,
   FileVersion,
   FilesSkipped,
@@ -233,6 +234,7 @@ import type {
   SandboxLimitExceeded,
   SandboxProvisioning,
   SandboxRemoved,
+  SavedFile,
   ScheduleTrigger,
   SearchFacets,
   SearchHit,
@@ -633,6 +635,10 @@ export function serializeFileContents(value: FileContents): string {
   let json = "{\"path\":" + JSON.stringify(value.path) + ",\"content\":" + JSON.stringify(value.content) + ",\"encoding\":\"" + value.encoding + "\",\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash);
   if (value.iteration !== undefined) json += ",\"iteration\":" + jsonNumber(value.iteration);
   return json + "}";
+}
+
+export function serializeSavedFile(value: SavedFile): string {
+  return "{\"path\":" + JSON.stringify(value.path) + ",\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + "}";
 }
 
 export function serializeFileIterationPage(value: FileIterationPage): string {
@@ -2192,6 +2198,13 @@ function logFileRestored(value: LogBody<FileRestored>, head: string): string {
   return json + "}";
 }
 
+function logFileSaved(value: LogBody<FileSaved>, head: string): string {
+  let json = "{\"type\":\"file_saved\"" + head + ",\"path\":" + JSON.stringify(value.path) + ",\"iteration\":" + jsonNumber(value.iteration) + ",\"size\":" + jsonNumber(value.size) + ",\"hash\":" + JSON.stringify(value.hash) + ",\"change\":\"" + value.change + "\",\"userId\":" + JSON.stringify(value.userId);
+  if (value.mode !== undefined) json += ",\"mode\":\"" + value.mode + "\"";
+  if (value.baseline !== undefined) json += ",\"baseline\":" + serializeFileBaseline(value.baseline);
+  return json + "}";
+}
+
 function logFilesSkipped(value: LogBody<FilesSkipped>, head: string): string {
   return "{\"type\":\"files_skipped\"" + head + ",\"turnId\":\"" + value.turnId + "\",\"count\":" + jsonNumber(value.count) + ",\"reason\":" + (JSON.stringify(value.reason) ?? "null") + "}";
 }
@@ -2357,6 +2370,8 @@ export function serializeDurable(event: DurableEventBody, head: string): string 
       return logFileChanged(event, head);
     case "file_restored":
       return logFileRestored(event, head);
+    case "file_saved":
+      return logFileSaved(event, head);
     case "files_skipped":
       return logFilesSkipped(event, head);
     case "checkpoint.created":

@@ -1998,7 +1998,7 @@ export interface DiscardHostedAgent {
 }
 
 /** Any event of a session's log. */
-export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | SessionRewound | CheckpointCreated | CheckpointFailed | CommitCreated | CommitDelivered | PullRequestUpdated | ProcessStarted | ProcessOutput | ProcessExited;
+export type DurableEvent = SessionState | TurnStarted | TextDelta | TurnComplete | TurnStopped | TurnError | Steered | ThinkingStart | ThinkingProgress | ThinkingComplete | ToolCallStart | ToolCallDelta | ToolCall | ToolCallUpdate | ToolResult | ToolError | QuestionRequested | PermissionRequested | QuestionAnswered | ApprovalResolved | TerminalStream | TerminalComplete | SandboxProvisioning | SandboxInit | SandboxRemoved | SandboxLimitExceeded | PlanUpdated | CommandsUpdated | SettingsUpdated | UsageUpdated | FileChanged | AgentStarting | AgentRetrying | QueueUpdated | FilesSkipped | SubagentText | AgentNotice | ContextRestored | McpServerFailed | FileRestored | FileSaved | SessionRewound | CheckpointCreated | CheckpointFailed | CommitCreated | CommitDelivered | PullRequestUpdated | ProcessStarted | ProcessOutput | ProcessExited;
 
 /**
  * Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in
@@ -2475,6 +2475,30 @@ export interface FileRestored {
   /** Version before this change. Present if no event has reported it. */
   baseline?: FileBaseline;
   /** User who restored the file. */
+  userId: UserId;
+}
+
+/** A user saved a file of the workspace. The event belongs to no turn, but can occur during one. */
+export interface FileSaved {
+  type: "file_saved";
+  sessionId: SessionId;
+  seq: Seq;
+  /** Time of the event, in Unix milliseconds. */
+  ts: UnixMillis;
+  path: WorkspacePath;
+  /** Number of the new version. */
+  iteration: Iteration;
+  /** Size in bytes. */
+  size: Count;
+  /** SHA-256 hash of this version. */
+  hash: ContentHash;
+  /** Type of this version. */
+  mode?: FileMode;
+  /** Kind of change. */
+  change: "created" | "modified";
+  /** Version before this change. Present if no event has reported it. */
+  baseline?: FileBaseline;
+  /** User who saved the file. */
   userId: UserId;
 }
 
@@ -3384,7 +3408,7 @@ export interface InvitationWithToken {
 /** HTTP URL of an OpenID Connect issuer, without query and fragment. */
 export type IssuerUrl = string;
 
-/** Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file. */
+/** Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file. */
 export type Iteration = number;
 
 /** Work that the gateway does in the background, such as a delivery or the run of an automation. */
@@ -3523,6 +3547,11 @@ export interface JournalData {
   };
   /** A user restored an earlier version of a file in the workspace. */
   "session.file_restored": {
+    /** The new version of the file. */
+    iteration: Iteration;
+  };
+  /** A user saved a file in the workspace. */
+  "session.file_saved": {
     /** The new version of the file. */
     iteration: Iteration;
   };
@@ -6018,6 +6047,15 @@ export interface SandboxRemoved {
  * cannot start one, `exempt` if the agent's entry runs without one. Later versions may add others.
  */
 export type SandboxState = string | "active" | "off" | "unavailable" | "exempt";
+
+/** A workspace file after it was saved. */
+export interface SavedFile {
+  /** Path of the file that was written. It differs from the requested path if that leads through a link. */
+  path: WorkspacePath;
+  /** Size in bytes. */
+  size: Count;
+  hash: ContentHash;
+}
 
 /**
  * Starts runs by the clock of a time zone. When the clock goes forward, times that do not exist run when the gap ends. When it goes back, times

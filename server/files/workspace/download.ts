@@ -37,7 +37,11 @@ export async function openDownload(workspace: string, given: string, closed: Abo
   if (file === null) throw new GatewayError("FILE_NOT_FOUND", "File not found in the workspace of the session.");
   if (file.size <= LIMITS.fileBytes) {
     const content = await file.read(LIMITS.fileBytes);
-    return { version: createHash("sha256").update(content).digest("hex"), size: content.length, bytes: complete([content], content.length) };
+    return {
+      version: createHash("sha256").update(content).digest("hex"),
+      size: content.length,
+      bytes: complete([content], content.length),
+    };
   }
   const close = () => void file.close().catch(() => undefined);
   if (closed.aborted || file.isTooSparse) close();

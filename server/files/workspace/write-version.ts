@@ -21,7 +21,13 @@ type Check = (present: Stats | null) => void;
  * @param mode undefined if it was not recorded; the file then keeps its permissions
  * @param check called with the present file just before it is replaced. If it throws, the file stays
  */
-export function writeVersion(workspace: string, path: string, content: VersionContent, mode: FileMode | undefined, check?: Check): Promise<void> {
+export function writeVersion(
+  workspace: string,
+  path: string,
+  content: VersionContent,
+  mode: FileMode | undefined,
+  check?: Check,
+): Promise<void> {
   return withPlace(workspace, path, async (entry) => {
     const temporary = entry.folder.entry(`.${randomUUID()}.tmp`);
     try {
@@ -58,7 +64,12 @@ async function withPlace(workspace: string, path: string, write: (entry: Workspa
   if ((await withEntry(workspace, normalizePath(path), { follows: "none", createsFolders: true }, write)) === null) throw notFolder();
 }
 
-async function place(source: string, { folder, location, facts }: WorkspaceEntry, mode: FileMode | undefined, check?: Check): Promise<void> {
+async function place(
+  source: string,
+  { folder, location, facts }: WorkspaceEntry,
+  mode: FileMode | undefined,
+  check?: Check,
+): Promise<void> {
   if (mode !== "link") {
     // `chmod` would follow a link that has taken the place of the file.
     const file = await open(source, READ_ENTRY);

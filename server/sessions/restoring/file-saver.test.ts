@@ -70,7 +70,11 @@ test("a save during a turn conflicts with the agent's write, loses neither text,
     expect(await text("a.txt")).toBe("agent");
     await Promise.all([replace("a.txt", "mine"), replace("new.txt", "mine"), put("own/b.txt", "mine")]);
   });
-  expect((await Promise.all([1, 2, 3].map((iteration) => work.version("a.txt", iteration)))).map(String)).toEqual(["before", "agent", "mine"]);
+  expect((await Promise.all([1, 2, 3].map((iteration) => work.version("a.txt", iteration)))).map(String)).toEqual([
+    "before",
+    "agent",
+    "mine",
+  ]);
   await rewind(1);
   expect(await readdir(work.at(""))).toEqual(["a.txt"]);
   expect(await text("a.txt")).toBe("before");

@@ -18,7 +18,10 @@ export function withHeaders(request: EndpointRequest, headers: Readonly<Record<s
 }
 
 /** Reads the resource that a request changes. */
-export async function readResource(tenant: TestTenant, { endpoint, path, query = {} }: EndpointRequest): Promise<Answer & { etag: string }> {
+export async function readResource(
+  tenant: TestTenant,
+  { endpoint, path, query = {} }: EndpointRequest,
+): Promise<Answer & { etag: string }> {
   const read = endpointAt("GET", endpoint.path) ?? expect.fail(`${endpoint.key} has no GET.`);
   const answer = await tenant.send({ endpoint: read, path, query });
   return { ...answer, etag: answer.headers.get("etag") ?? "" };

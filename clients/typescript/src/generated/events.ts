@@ -23,6 +23,7 @@ import type {
   FileHistory,
   FileList,
   FileRestored,
+  FileSaved,
   FilesSkipped,
   FlagsChanged,
   Heartbeat,
@@ -142,6 +143,7 @@ export interface EventMap {
   "usage.updated": UsageUpdated;
   file_changed: FileChanged;
   file_restored: FileRestored;
+  file_saved: FileSaved;
   files_skipped: FilesSkipped;
   "checkpoint.created": CheckpointCreated;
   "checkpoint.failed": CheckpointFailed;
@@ -219,6 +221,7 @@ export type DurableEventMap = Pick<
   | "usage.updated"
   | "file_changed"
   | "file_restored"
+  | "file_saved"
   | "files_skipped"
   | "checkpoint.created"
   | "checkpoint.failed"

@@ -196,6 +196,7 @@ import type {
   RoomParticipantPage,
   RoomPatch,
   RoomSummary,
+  SavedFile,
   SearchHit,
   SearchPage,
   SearchQuery,
@@ -544,6 +545,23 @@ export interface SessionFilesContentParams {
   readonly sessionId: SessionId;
   /** Path of the file, relative to the workspace. */
   readonly path: string;
+}
+
+export interface SessionFilesDownloadParams {
+  readonly sessionId: SessionId;
+  /** Path of the file, relative to the workspace. */
+  readonly path: string;
+}
+
+export interface SessionFilesSaveParams {
+  readonly sessionId: SessionId;
+  /** Path of the file, relative to the workspace. */
+  readonly path: string;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
+  readonly body: Blob;
 }
 
 export interface SessionFilesHistoryParams {
@@ -2464,7 +2482,31 @@ export class SessionFilesRest {
   }
 
   /**
-   * Lists the stored versions of a workspace file. Files whose changes are not reported by `file_changed` have none.
+   * Downloads the current content of a workspace file of any size. Browsers save it, and never run anything in it. Fails with
+   * `FILE_TOO_LARGE` for a sparse file with more than 1 GiB of holes.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/files/raw`.
+   */
+  download(input: SessionFilesDownloadParams, options?: RequestOptions): Promise<Answer<Response>> {
+    return this.#rest.request<Response>({"method":"GET","path":"/api/v1/sessions/{sessionId}/files/raw","body":"bytes","query":["path"]}, input, options);
+  }
+
+  /**
+   * Creates or replaces a workspace file, also while a turn runs. Replacing requires `If-Match`, and fails with `PRECONDITION_FAILED`
+   * without it. The file keeps its permissions, and missing folders are created. Both the earlier and the new content get a version, and
+   * `file_saved` reports it. The agent is not informed.
+   *
+   * Fails with `FILE_TOO_LARGE` above `iterationBytes`, with `CONFLICT` if no file can be written at the path, with `FORBIDDEN` below
+   * `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned.
+   *
+   * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/files/raw`.
+   */
+  save(input: SessionFilesSaveParams, options?: RequestOptions): Promise<Answer<SavedFile>> {
+    return this.#rest.request<SavedFile>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/files/raw","body":"json","takesBytes":"application/octet-stream","query":["path"],"headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+  }
+
+  /**
+   * Lists the stored versions of a workspace file. Files whose changes no event has reported have none.
    *
    * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/files/history`.
    */

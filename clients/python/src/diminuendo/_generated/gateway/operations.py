@@ -224,6 +224,7 @@ from .types import (
     RoomSubscriptions,
     RoomSummary,
     RoomVisibility,
+    SavedFile,
     SearchHit,
     SearchPage,
     SearchQuery,
@@ -1749,6 +1750,79 @@ class SessionFilesOperations:
         body: FileContents = answer.body
         return body
 
+    def download(
+        self,
+        *,
+        session_id: SessionId,
+        path: str,
+    ) -> AsyncIterator[bytes]:
+        """Downloads the current content of a workspace file of any size. Browsers save it, and never run anything in it. Fails with
+        `FILE_TOO_LARGE` for a sparse file with more than 1 GiB of holes.
+
+        `GET /api/v1/sessions/{sessionId}/files/raw`. Requires `session:read`.
+
+        Arguments:
+
+        - path: Path of the file, relative to the workspace.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/files/raw",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query={
+                "path": path,
+            },
+        )
+        return self._requester.read(request)
+
+    async def save(
+        self,
+        *,
+        session_id: SessionId,
+        path: str,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        data: bytes,
+    ) -> Versioned[SavedFile]:
+        """Creates or replaces a workspace file, also while a turn runs. Replacing requires `If-Match`, and fails with `PRECONDITION_FAILED`
+        without it. The file keeps its permissions, and missing folders are created. Both the earlier and the new content get a version, and
+        `file_saved` reports it. The agent is not informed.
+
+        Fails with `FILE_TOO_LARGE` above `iterationBytes`, with `CONFLICT` if no file can be written at the path, with `FORBIDDEN` below
+        `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned.
+
+        `PUT /api/v1/sessions/{sessionId}/files/raw`. Requires `session:write`.
+
+        Arguments:
+
+        - path: Path of the file, relative to the workspace.
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/sessions/{sessionId}/files/raw",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query={
+                "path": path,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            data=data,
+            media_type="application/octet-stream",
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     async def history(
         self,
         *,
@@ -1757,7 +1831,7 @@ class SessionFilesOperations:
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
     ) -> FileIterationPage:
-        """Lists the stored versions of a workspace file. Files whose changes are not reported by `file_changed` have none.
+        """Lists the stored versions of a workspace file. Files whose changes no event has reported have none.
 
         `GET /api/v1/sessions/{sessionId}/files/history`. Requires `session:read`.
 

@@ -3209,7 +3209,7 @@ class UsageUpdated(TypedDict):
 
 
 Iteration: TypeAlias = int
-"""Version number of a file. Starts at 1, and increases by 1 whenever a turn has changed the file."""
+"""Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file."""
 
 FileMode: TypeAlias = Literal[
     "file",
@@ -3376,6 +3376,31 @@ class FileRestored(TypedDict):
     """User who restored the file."""
 
 
+class FileSaved(TypedDict):
+    """A user saved a file of the workspace. The event belongs to no turn, but can occur during one."""
+
+    type: Literal["file_saved"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    path: WorkspacePath
+    iteration: Iteration
+    """Number of the new version."""
+    size: Count
+    """Size in bytes."""
+    hash: ContentHash
+    """SHA-256 hash of this version."""
+    mode: NotRequired[FileMode]
+    """Type of this version."""
+    change: Literal["created", "modified"]
+    """Kind of change."""
+    baseline: NotRequired[FileBaseline]
+    """Version before this change. Present if no event has reported it."""
+    userId: UserId
+    """User who saved the file."""
+
+
 class SessionRewound(TypedDict):
     """A user rewound turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
     them. A `file_restored` follows for each file that has changed since.
@@ -3499,6 +3524,7 @@ DurableEvent: TypeAlias = Union[
     ContextRestored,
     McpServerFailed,
     FileRestored,
+    FileSaved,
     SessionRewound,
     CheckpointCreated,
     CheckpointFailed,
@@ -6180,6 +6206,16 @@ class RunTurn(TypedDict):
     """
     attachments: NotRequired[list[Attachment]]
     """Files to send with the prompt."""
+
+
+class SavedFile(TypedDict):
+    """A workspace file after it was saved."""
+
+    path: WorkspacePath
+    """Path of the file that was written. It differs from the requested path if that leads through a link."""
+    size: Count
+    """Size in bytes."""
+    hash: ContentHash
 
 
 class SearchFacets(TypedDict):
