@@ -42,7 +42,8 @@ test("a first visit leads to a finished turn by keyboard alone, with its permiss
   await page.getByText("Done: hello.mjs greets Ada.").waitFor();
   const log = page.getByRole("log");
   expect(await log.textContent()).toMatch(/Hello, world!.*allowed by|allowed by.*Hello, world!/s);
-  expect(await page.getByRole("complementary", { name: "Plan and files" }).textContent()).toContain("4 of 4");
+  await page.getByRole("link", { name: "Plan", exact: true }).click();
+  await page.getByRole("complementary", { name: "Workspace" }).getByText("4 of 4").waitFor();
   expect(complaints).toEqual([]);
 });
 

@@ -38,7 +38,7 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   await page.locator(".process pre", { hasText: "installed 3 packages" }).waitFor();
 
   await page.getByRole("link", { name: /^Changes/ }).click();
-  await page.locator(".line.added", { hasText: "price * 2" }).waitFor();
+  await page.locator(".diff-cell.added", { hasText: "price * 2" }).waitFor();
   const review = await page.locator(".changes").innerText();
   for (const fact of ["5 changed files", "notes.md", "file → executable", "renamed from old name.md", "git hook"])
     expect(review).toContain(fact);
@@ -54,7 +54,7 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   await dialog.getByRole("button", { name: "Commit" }).click();
   await page.getByRole("heading", { name: "1 commit" }).waitFor();
 
-  await button("More actions for these changes").click();
+  await button("Deliver").click();
   await button("Bring branch to my folder").click();
   await dialog.getByText("Uncommitted changes are left out.").waitFor();
   await dialog.getByRole("button", { name: "Bring branch to my folder" }).click();
@@ -66,7 +66,6 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   expect(await readFile(join(folder, "cart.js"), "utf8")).toBe(CART);
   await button("Done").click();
 
-  await page.getByRole("link", { name: "Conversation" }).click();
   await page.getByText(`You brought the branch ${branch} to the folder`).waitFor();
   await button("Rewind").click();
   await dialog.getByText("Commits that were pushed or brought to your folder stay there.").waitFor();
@@ -97,7 +96,7 @@ test("a pull request is created from the review, shows a failed check, and is re
   await host.reportFailure(await git(host.pushUrl, "rev-parse", source?.branch ?? ""));
   await call("GET", `/sessions/${id}/pull-request`);
   await page.locator(".page-header").getByRole("link", { name: "#1 · 1 check failed" }).waitFor();
-  await page.getByRole("button", { name: "Ask the agent to fix it" }).click();
+  await page.locator(".changes").getByRole("button", { name: "Ask the agent to fix it" }).click();
   await expect.poll(() => page.getByRole("textbox").inputValue()).toMatch(/pull request #1 failed.*\n- test/);
 
   await runShell(client, id, "echo 2 > login.js && git commit -qa --amend -m Two");

@@ -4,7 +4,7 @@ import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { openConsole } from "./console-page.ts";
 
-test("a reviewer quotes a line, restores a version, and rewinds the last turn", async () => {
+test("a reviewer comments on a line, restores a version, and rewinds the last turn", async () => {
   const { url } = await useGateway();
   const client = new DiminuendoClient({ url });
   await client.connect();
@@ -17,9 +17,8 @@ test("a reviewer quotes a line, restores a version, and rewinds the last turn", 
   }
   const { page, complaints } = await openConsole(await useBrowser(), `${url}/s/${session.id}/changes`);
   await page.getByRole("button", { name: /^Line 1: / }).click();
-  const field = page.getByRole("textbox", { name: "What should the agent do?" });
-  expect(await field.inputValue()).toMatch(/^`hello\.mjs:1`\n> /);
-  await field.fill("");
+  await page.getByRole("textbox", { name: "Comment on hello.mjs:1" }).fill("Why?");
+  await page.locator(".comment-chips").getByRole("button", { name: "Delete the comment on hello.mjs:1" }).click();
 
   await page.getByRole("link", { name: "Versions" }).click();
   const newest = page.locator(".versions [aria-current]");
@@ -34,7 +33,7 @@ test("a reviewer quotes a line, restores a version, and rewinds the last turn", 
   await page.getByRole("radio", { name: "Last turn" }).check();
   await page.getByRole("button", { name: "Rewind this turn" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Rewind" }).click();
-  await page.waitForFunction(() => document.querySelector("textarea")?.value === "/hello Grace");
+  await page.waitForFunction(() => document.querySelector<HTMLTextAreaElement>(".composer textarea")?.value === "/hello Grace");
   const { messages } = await client.getHistory({ sessionId: session.id });
   expect(messages.filter(({ role }) => role === "user").map(({ text }) => text)).toEqual(["/hello Ada"]);
   expect(complaints).toEqual([]);

@@ -14,6 +14,7 @@ export * from "./integrations/pages.ts";
 export * from "./jobs/pages.ts";
 export * from "./notifications/pages.ts";
 export * from "./operations/pages.ts";
+export * from "./pane/pages.ts";
 export * from "./projects/pages.ts";
 export * from "./repositories/pages.ts";
 export * from "./rooms/pages.ts";

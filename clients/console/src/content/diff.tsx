@@ -1,4 +1,4 @@
-import type { ComponentChildren, JSX } from "preact";
+import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
@@ -12,24 +12,21 @@ export interface FileDiffProps {
   /** Null if the file is new. */
   readonly oldText: string | null;
   readonly newText: string;
-  /** Short remark beside the name, for example that the file was deleted. By default it marks new files. */
-  readonly note?: string | undefined;
-  /** Called with a line that the person wants to talk about. Without it, lines have no numbers. */
-  readonly onQuote?: (line: number, content: string) => void;
-  /** Shown at the end of the header. */
-  readonly actions?: ComponentChildren;
 }
+
+/** Called with a line that the person wants to talk about. Without it, lines have no numbers. */
+type QuoteHandler = ((line: number, content: string) => void) | undefined;
 
 /** Diffs with more lines are closed at first. */
 const MAX_OPEN_LINES = 60;
 
 /** The change of a file: its name and the number of changed lines, and the diff below. */
-export const FileDiff = memo(({ path, oldText, newText, note, onQuote, actions }: FileDiffProps) => {
+export const FileDiff = memo(({ path, oldText, newText }: FileDiffProps) => {
   const diff = useMemo(() => diffOf(oldText, newText), [oldText, newText]);
-  const remark = note ?? (oldText === null ? text.newFile : diff.added + diff.removed === 0 ? text.unchanged : null);
+  const remark = oldText === null ? text.newFile : diff.added + diff.removed === 0 ? text.unchanged : null;
   const shown = diff.parts.reduce((sum, { isHidden, lines }) => sum + (isHidden ? 1 : lines.length), 0);
-  const card = (
-    <details class="card diff" open={shown <= MAX_OPEN_LINES || onQuote !== undefined}>
+  return (
+    <details class="card diff" open={shown <= MAX_OPEN_LINES}>
       <summary>
         <Icon name="edit" />
         <h3 class="path">{visibleText(path)}</h3>
@@ -38,20 +35,12 @@ export const FileDiff = memo(({ path, oldText, newText, note, onQuote, actions }
         <span class="push" />
         <Icon name="open" />
       </summary>
-      <Lines diff={diff} onQuote={onQuote} />
+      <Lines diff={diff} />
     </details>
-  );
-  if (actions === undefined) return card;
-  // Not within the summary, which is a button itself.
-  return (
-    <div class="with-actions">
-      {card}
-      <div class="actions">{actions}</div>
-    </div>
   );
 });
 
-export function Lines({ diff, onQuote }: { diff: Diff; onQuote?: FileDiffProps["onQuote"] | undefined }): JSX.Element {
+export function Lines({ diff, onQuote }: { diff: Diff; onQuote?: QuoteHandler }): JSX.Element {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls sideways has to take the focus
     <div class={`lines ${onQuote === undefined ? "" : "numbered"}`} tabIndex={0}>
@@ -70,7 +59,7 @@ const SIGNS = { same: " ", added: "+", removed: "−" } as const;
 /** Number of lines that a part shows at first, and that are added with each click. */
 const LINES_AT_ONCE = 200;
 
-function Part({ part, onQuote }: { part: DiffPart; onQuote: FileDiffProps["onQuote"] | undefined }): JSX.Element {
+function Part({ part, onQuote }: { part: DiffPart; onQuote: QuoteHandler }): JSX.Element {
   const [isOpen, setOpen] = useState(false);
   const [limit, setLimit] = useState(LINES_AT_ONCE);
   if (part.isHidden && !isOpen) {

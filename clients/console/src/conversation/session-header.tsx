@@ -6,8 +6,10 @@ import { agents, agentTitle } from "../gateway/agents.ts";
 import { client, may } from "../gateway/client.ts";
 import { usesMcp } from "../gateway/mcp-servers.ts";
 import { attempt } from "../page/problems.ts";
-import { open, route } from "../page/router.ts";
-import { text } from "../texts/en.ts";
+import { open } from "../page/router.ts";
+import { isWide, waysSlot } from "../pane/layout.ts";
+import type { PaneState } from "../pane/use-pane.ts";
+import { paneText as text } from "../texts/pane.ts";
 import { EditField } from "../ui/edit-field.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
@@ -24,17 +26,19 @@ interface HeaderProps {
   readonly session: Session;
   readonly view: SessionView | null;
   readonly changes: number;
-  readonly onPanel: () => void;
-  readonly isPanelOpen: boolean;
+  readonly pane: PaneState;
+}
+
+function offerSlot(element: HTMLElement | null): void {
+  waysSlot.value = element;
 }
 
 /** Name and state of a session, its pages, and what can be done with it. */
-export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: HeaderProps): JSX.Element {
+export function SessionHeader({ session, view, changes, pane }: HeaderProps): JSX.Element {
   const [isRenaming, setRenaming] = useState(false);
   const [isShowingSkills, setShowingSkills] = useState(false);
   const [isShowingMcp, setShowingMcp] = useState(false);
   const { id: sessionId, name, agentType, archived } = session;
-  const { page } = route.value;
   return (
     <header class="page-header">
       <Link to={{ page: "home" }} class="icon-button back" aria-label={text.back}>
@@ -60,22 +64,15 @@ export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: 
           {hasRepository(session) && <RepositoryLine session={session} view={view} />}
         </p>
       </div>
-      <nav class="tabs" aria-label={text.pagesOfSession}>
-        <Link to={{ page: "conversation", sessionId }} aria-current={page === "conversation" ? "page" : undefined}>
-          {text.conversation}
-        </Link>
-        <Link
-          to={{ page: "changes", sessionId }}
-          class={changes === 0 ? "without-changes" : undefined}
-          aria-current={page === "conversation" ? undefined : "page"}
-        >
-          {text.changesTab} {changes > 0 && changes}
-        </Link>
-      </nav>
+      {isWide.value && <div key="ways" ref={offerSlot} class="header-ways" />}
+      {(pane.isOpen ? pane.isCovering : changes > 0) && (
+        <nav class="tabs" aria-label={text.pagesOfSession}>
+          <Link to={{ page: pane.isOpen ? "conversation" : "changes", sessionId }}>
+            {pane.isOpen ? text.conversation : `${text.changesTab} ${changes}`}
+          </Link>
+        </nav>
+      )}
       <Menu label={text.moreActions} icon="more">
-        <button type="button" class="phone-only" onClick={onPanel}>
-          {text.panel}
-        </button>
         {may("session:write") && (
           <button type="button" onClick={() => setRenaming(true)}>
             {text.rename}
@@ -116,10 +113,10 @@ export function SessionHeader({ session, view, changes, onPanel, isPanelOpen }: 
       <button
         type="button"
         class="icon-button panel-button"
-        aria-label={text.panel}
-        title={text.panel}
-        aria-expanded={isPanelOpen}
-        onClick={onPanel}
+        aria-label={text.pane}
+        title={text.pane}
+        aria-expanded={pane.isOpen}
+        onClick={pane.toggle}
       >
         <Icon name="panel" size={18} />
       </button>

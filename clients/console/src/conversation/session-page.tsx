@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef } from "preact/hooks";
 import { GatewayError, type Session, type TurnStarted } from "#sdk";
 import type { SessionView, TurnView } from "#sdk/view";
 import { AgentControls } from "../composer/agent-controls.tsx";
@@ -13,19 +13,23 @@ import { rewinding } from "../gateway/rewinding.ts";
 import { runAgain } from "../gateway/run-again.ts";
 import { sessions } from "../gateway/sessions.ts";
 import { announce } from "../page/announce.ts";
-import { prefer, preferences } from "../page/preferences.ts";
+import { sendWithComments } from "../page/line-comments.ts";
 import { attempt } from "../page/problems.ts";
-import { addressOf, isStepping } from "../page/router.ts";
+import { isStepping, open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
 import { useShortcuts } from "../page/shortcuts.ts";
-import { text } from "../texts/en.ts";
+import { paneWidth } from "../pane/layout.ts";
+import { Pane } from "../pane/pane.tsx";
+import { Splitter } from "../pane/splitter.tsx";
+import { usePane } from "../pane/use-pane.ts";
+import { CommentChips } from "../review/comment-chips.tsx";
 import { duration } from "../texts/format.ts";
+import { paneText as text } from "../texts/pane.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Failure } from "../ui/failure.tsx";
-import { Later, later } from "../ui/later.tsx";
+import { later } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
-import { Panel } from "./panel.tsx";
 import { PlanStrip } from "./plan.tsx";
 import { QueueList } from "./queue-list.tsx";
 import { hasRepository, RepositoryNotes, WorkspaceLines } from "./repository-parts.ts";
@@ -47,60 +51,45 @@ type SessionRoute = Extract<Route, { sessionId: string }>;
 /** Time in which Escape has to be pressed twice to stop a turn, in ms. */
 const TWICE_MS = 1000;
 
-/** A session: its conversation, its changes or one of its files, with the text field below. */
+/** A session: its conversation with the text field below, and the pane with its workspace. */
 export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
   const { sessionId } = route;
   const opened = useMemo(() => openSession(sessionId), [sessionId]);
   const view = opened.view.value;
   const session = sessions.value?.get(sessionId)?.session;
-  // Below the width at which there is room for it, the panel opens over the page, and only when it is asked for.
-  const [isOverlaid, setOverlaid] = useState(false);
-  const changes = useMemo(() => (view === null ? 0 : changesOf(view, false).length), [view?.files]);
-  useEffect(() => {
-    setOverlaid(false);
-    return () => rewind(null);
-  }, [route]);
+  const versioned = useMemo(() => (view === null ? 0 : changesOf(view, false).length), [view?.files]);
+  const changes = session?.changes?.files ?? versioned;
+  const pane = usePane(route, changes > 0 || (session !== undefined && hasRepository(session)));
+  useEffect(() => () => rewind(null), [route]);
   useTurnAnnouncements(view);
   if (opened.problem.value !== null) return <Missing error={opened.problem.value} />;
-  const togglePanel = () => {
-    if (matchMedia("(min-width: 1240px)").matches) prefer({ panel: !preferences.value.panel });
-    else setOverlaid(!isOverlaid);
-  };
-  const { panel } = preferences.value;
+  const isBeside = pane.isOpen && !pane.isCovering;
   return (
-    <div class={`session ${panel ? "with-panel" : ""} ${isOverlaid ? "with-overlay" : ""}`}>
-      {session !== undefined && (
-        <SessionHeader
-          session={session}
-          view={view}
-          changes={session.changes?.files ?? changes}
-          onPanel={togglePanel}
-          isPanelOpen={panel || isOverlaid}
-        />
-      )}
-      <div class="session-main">
-        {view === null ? (
-          <div class="scroll-frame">
-            <div class="column">
-              <Skeleton lines={8} />
+    <div class={`session ${isBeside ? "with-pane" : ""}`} style={{ "--pane": `${paneWidth.current.value}%` }}>
+      {session !== undefined && <SessionHeader session={session} view={view} changes={changes} pane={pane} />}
+      {!pane.isCovering && (
+        <div class="session-main">
+          {view === null ? (
+            <div class="scroll-frame">
+              <div class="column">
+                <Skeleton lines={8} />
+              </div>
             </div>
-          </div>
-        ) : (
-          <ErrorBoundary key={addressOf(route)} instead={<NotDrawn />}>
-            <Content route={route} opened={opened} view={view} />
-          </ErrorBoundary>
-        )}
-        {opened.wasReplaced.value && <Replaced opened={opened} />}
-        <Dock opened={opened} view={view} isArchived={session?.archived ?? false} isForeign={isForeign(session)} onPlan={togglePanel} />
-      </div>
+          ) : (
+            <ErrorBoundary key={sessionId} instead={<NotDrawn />}>
+              <Content route={route} opened={opened} view={view} />
+            </ErrorBoundary>
+          )}
+          {opened.wasReplaced.value && <Replaced opened={opened} />}
+          <Dock opened={opened} view={view} isArchived={session?.archived ?? false} isForeign={isForeign(session)} />
+        </div>
+      )}
+      {isBeside && <Splitter label={text.paneWidth} orientation="vertical" share={paneWidth} />}
+      {pane.visited.length > 0 && session !== undefined && view !== null && (
+        <Pane key={sessionId} session={session} view={view} pane={pane} changes={changes} />
+      )}
       {rewinding.value !== null && session !== undefined && view !== null && (
         <RewindDialog session={session} view={view} turn={rewinding.value} onClose={() => rewind(null)} />
-      )}
-      {isOverlaid && <button type="button" class="shade" aria-label={text.close} onClick={() => setOverlaid(false)} />}
-      {view !== null && (
-        <ErrorBoundary key={`panel ${sessionId}`} instead={<NotDrawn />}>
-          <Panel sessionId={sessionId} view={view} />
-        </ErrorBoundary>
       )}
     </div>
   );
@@ -114,36 +103,7 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
   const last = view.turns.at(-1);
   const isIdle = view.activeTurn === null && view.queue.length === 0;
   useShortcuts({ "Alt ArrowUp": () => moveToTurn(-1), "Alt ArrowDown": () => moveToTurn(1) });
-  const shown = useShownTurn(opened, view, "turnId" in route ? route.turnId : undefined);
-  if (page === "changes") {
-    return (
-      <div class="scroll-frame">
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
-        <div class="scroller" tabIndex={0}>
-          <Later
-            key="changes"
-            load={async () => (await import("../files/changes.tsx")).Changes}
-            properties={{ sessionId, session, view }}
-          />
-        </div>
-      </div>
-    );
-  }
-  if (page === "file") {
-    const newest = view.files.find(({ path }) => path === route.path)?.last.iteration ?? 0;
-    return (
-      <div class="scroll-frame">
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
-        <div class="scroller" tabIndex={0}>
-          <Later
-            key={route.path}
-            load={async () => (await import("../files/file-page.tsx")).FilePage}
-            properties={{ sessionId, path: route.path, newest }}
-          />
-        </div>
-      </div>
-    );
-  }
+  const shown = useShownTurn(opened, view, page === "conversation" && "turnId" in route ? route.turnId : undefined);
   const earlierProblem = opened.earlierProblem.value;
   const { turns, workspaceEvents } = view;
   const linesBefore = (index: number) =>
@@ -210,11 +170,10 @@ interface DockProps {
   readonly isArchived: boolean;
   /** See `isForeign`. */
   readonly isForeign: boolean;
-  readonly onPlan: () => void;
 }
 
 /** What stands below the conversation: the running step, open requests, and the text field. */
-function Dock({ opened, view, isArchived, isForeign, onPlan }: DockProps): JSX.Element {
+function Dock({ opened, view, isArchived, isForeign }: DockProps): JSX.Element {
   const { id: sessionId } = opened;
   const isWorking = view !== null && view.activeTurn !== null;
   const lastEscape = useRef(Number.NEGATIVE_INFINITY);
@@ -228,7 +187,7 @@ function Dock({ opened, view, isArchived, isForeign, onPlan }: DockProps): JSX.E
       lastEscape.current = pressed;
     },
   });
-  const send = async ({ text: content, attachments, moment }: Message) => {
+  const deliver = async ({ text: content, attachments, moment }: Message) => {
     if (isWorking && moment === "now") {
       await connected();
       try {
@@ -241,11 +200,17 @@ function Dock({ opened, view, isArchived, isForeign, onPlan }: DockProps): JSX.E
     }
     await opened.run(content, attachments);
   };
+  const send = (message: Message) => {
+    // A command would take the comments as its arguments. They wait for the next prompt.
+    const isCommand = view?.commands?.some(({ name }) => message.text.split(/\s/, 1)[0] === `/${name}`);
+    return isCommand ? deliver(message) : sendWithComments(sessionId, message.text, (content) => deliver({ ...message, text: content }));
+  };
   return (
     <div class="dock">
-      {view?.plan != null && isWorking && <PlanStrip entries={view.plan.entries} onOpen={onPlan} />}
+      {view?.plan != null && isWorking && <PlanStrip entries={view.plan.entries} onOpen={() => open({ page: "plan", sessionId })} />}
       {view !== null && <RequestDock view={view} />}
       {view !== null && <QueueList sessionId={sessionId} queue={view.queue} />}
+      <CommentChips sessionId={sessionId} />
       {isArchived ? (
         <ArchivedNote sessionId={sessionId} />
       ) : !may("session:write") ? (

@@ -1,88 +1,103 @@
-import type { JSX } from "preact";
-import { useState } from "preact/hooks";
-import { GatewayError, type Session } from "#sdk";
-import type { SessionView } from "#sdk/view";
-import { FileDiff } from "../content/diff.tsx";
+import RotateCcwClock from "lucide/dist/esm/icons/rotate-ccw-clock.mjs";
+import type { ComponentChildren, JSX } from "preact";
+import { useMemo, useRef, useState } from "preact/hooks";
+import { GatewayError } from "#sdk";
+import type { SessionView, TurnView } from "#sdk/view";
+import { diffOf } from "../content/diff-parts.ts";
 import { MediaView } from "../content/media.tsx";
-import { may } from "../gateway/client.ts";
 import { type FileVersion, loadVersion } from "../gateway/file-versions.ts";
 import { openSession } from "../gateway/open-session.ts";
 import { rewinding } from "../gateway/rewinding.ts";
-import { quote } from "../page/drafts.ts";
+import { open } from "../page/router.ts";
+import type { TabProps } from "../pane/tabs.tsx";
+import { ChangesFrame } from "../review/changes-frame.tsx";
+import { OtherComments } from "../review/comment-card.tsx";
+import { linesOf } from "../review/diff-lines.ts";
+import { FileSection } from "../review/file-section.tsx";
 import { GitChanges } from "../review/git-changes.tsx";
 import { CloneNote } from "../review/repository-notes.tsx";
+import { mayChange } from "../review/session-access.ts";
 import { originOf } from "../review/session-origin.ts";
-import { changesText as text } from "../texts/changes.ts";
+import { diffText as text } from "../texts/diff.ts";
 import { bytes } from "../texts/format.ts";
 import { Failure } from "../ui/failure.tsx";
-import { Icon } from "../ui/icon.tsx";
+import { Drawing } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { Switch } from "../ui/switch.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { changesOf, type FileChange, lastChanged } from "./changed-files.ts";
+import "../styles/changes.css";
 
 /** Number of files whose changes are shown at once. */
 const SHOWN = 30;
 
 /** The changes of a session: from git if its workspace is a repository, and otherwise from the versions of its files. */
-export function Changes({ sessionId, session, view }: { sessionId: string; session: Session | undefined; view: SessionView }): JSX.Element {
-  const withoutGit = <VersionChanges sessionId={sessionId} view={view} />;
-  if (session === undefined) return withoutGit;
+export function Changes(tab: TabProps): JSX.Element {
+  const { session, view } = tab;
+  const withoutGit = (failure: ComponentChildren) => <VersionChanges {...tab} failure={failure} />;
   const origin = originOf(session);
   if (origin !== undefined && origin.state !== "ready") {
     return (
-      <div class="column">
+      <div class="padded">
         <CloneNote session={session} />
       </div>
     );
   }
-  return (origin ?? session.changes ?? view.checkpoint) === undefined ? (
-    withoutGit
-  ) : (
-    <GitChanges session={session} view={view} withoutGit={withoutGit} />
-  );
+  return (origin ?? session.changes ?? view.checkpoint) === undefined ? withoutGit(null) : <GitChanges {...tab} withoutGit={withoutGit} />;
 }
 
-/** What a session made of its files, as diffs below each other. */
-function VersionChanges({ sessionId, view }: { sessionId: string; view: SessionView }): JSX.Element {
-  const [scope, setScope] = useState<"session" | "turn">("session");
+/** The changes between the stored versions of a session's files. */
+function VersionChanges({ session, view, route, failure }: TabProps & { failure: ComponentChildren }): JSX.Element {
+  const { id: sessionId } = session;
+  const [isOfLastTurn, setOfLastTurn] = useState(false);
   const [limit, setLimit] = useState(SHOWN);
-  const changes = changesOf(view, scope === "turn");
+  const last = lastChanged(view.turns);
+  const named = view.turns.find(({ id }) => "turnId" in route && id === route.turnId);
+  const turn = named ?? (isOfLastTurn ? last : undefined);
+  const changes = changesOf(turn === undefined ? view : { ...view, turns: [turn] }, isOfLastTurn || turn !== undefined);
+  const listed = changes.slice(0, limit);
+  const choice = (
+    <Switch
+      label={text.whichChanges}
+      value={isOfLastTurn || named !== undefined ? "turn" : "session"}
+      choices={[
+        { value: "session", name: text.wholeSession },
+        { value: "turn", name: named === undefined || named === last ? text.lastTurn : text.earlierTurn },
+      ]}
+      onChange={(scope) => {
+        setOfLastTurn(scope === "turn");
+        open({ page: "changes", sessionId }, true);
+      }}
+    />
+  );
   return (
-    <div class="column changes">
-      <header class="changes-header">
+    <ChangesFrame scope={choice}>
+      <div class="changes-notes">
+        {failure}
         <h2>{text.changedCount(changes.length)}</h2>
-        <Switch
-          label={text.whichChanges}
-          value={scope}
-          choices={[
-            { value: "session", name: text.wholeSession },
-            { value: "turn", name: text.lastTurn },
-          ]}
-          onChange={setScope}
-        />
-      </header>
-      {scope === "turn" && may("session:write") && <LastTurn view={view} />}
-      {changes.length === 0 && <p class="empty">{text.noChanges}</p>}
-      {changes.slice(0, limit).map(({ path, oldPath, from, to, size }) => (
-        <Change key={`${path} ${from} ${to}`} sessionId={sessionId} path={path} oldPath={oldPath} from={from} to={to} size={size} />
+        {turn !== undefined && mayChange(session) && <ChosenTurn view={view} turn={turn} />}
+        {changes.length === 0 && <p class="empty">{text.noChanges}</p>}
+        {turn === undefined && view.firstSeq > 1 && <EarlierChanges sessionId={sessionId} />}
+      </div>
+      <OtherComments sessionId={sessionId} listed={listed} />
+      {listed.map((change) => (
+        <Change key={change.path} {...change} sessionId={sessionId} isChangeable={mayChange(session)} />
       ))}
       {changes.length > limit && (
-        <button type="button" class="button" onClick={() => setLimit(limit + SHOWN)}>
-          {text.showMore(changes.length - limit)}
-        </button>
+        <div class="more-changes">
+          <button type="button" class="button" onClick={() => setLimit(limit + SHOWN)}>
+            {text.showMore(changes.length - limit)}
+          </button>
+        </div>
       )}
-      {scope === "session" && view.firstSeq > 1 && <EarlierChanges sessionId={sessionId} />}
-    </div>
+    </ChangesFrame>
   );
 }
 
-/** The prompt of the last turn that changed files, and a button that rewinds it. */
-function LastTurn({ view }: { view: SessionView }): JSX.Element | null {
-  const turn = lastChanged(view.turns);
-  if (turn === undefined) return null;
+/** The prompt of the turn whose changes are shown, and a button that rewinds it. */
+function ChosenTurn({ view, turn }: { view: SessionView; turn: TurnView }): JSX.Element {
   return (
     <div class="last-turn">
       <span class="soft cut">{turn.start?.text}</span>
@@ -116,9 +131,10 @@ function EarlierChanges({ sessionId }: { sessionId: string }): JSX.Element {
   );
 }
 
-type ChangeProps = Omit<FileChange, "oldPath"> & { readonly sessionId: string; readonly oldPath: string | undefined };
+type ChangeProps = FileChange & { readonly sessionId: string; readonly isChangeable: boolean };
 
-const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknown }: ChangeProps) => {
+const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknown, isChangeable }: ChangeProps) => {
+  const element = useRef<HTMLElement>(null);
   const { value, problem } = useLoaded(
     () =>
       Promise.all([
@@ -127,39 +143,39 @@ const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknow
       ]),
     [sessionId, path, oldPath, from, to],
   );
-  const unknown = isEarlierUnknown ? text.earlierUnknown : undefined;
-  const note = oldPath !== undefined ? text.renamedFrom(oldPath) : to === null ? text.changes.deleted : unknown;
-  const versions = (
-    <Link to={{ page: "file", sessionId, path }} class="quiet">
-      {text.versions}
-    </Link>
+  const diff = useMemo(
+    () => (value?.every((version) => version?.text !== null) ? diffOf(value[0]?.text ?? null, value[1]?.text ?? "") : null),
+    [value],
   );
-  if (value?.every((version) => version === null || version.text !== null)) {
-    const [before, after] = value;
-    return (
-      <FileDiff
-        path={path}
-        oldText={before?.text ?? null}
-        newText={after?.text ?? ""}
-        note={note}
-        onQuote={(line, content) => quote(sessionId, path, line, content)}
-        actions={versions}
-      />
-    );
-  }
+  const isLoading = value === null && problem === null;
+  const lines = useMemo(
+    () => (isLoading ? null : diff === null || diff.added + diff.removed === 0 ? [] : linesOf(diff)),
+    [diff, isLoading],
+  );
+  const origin = isEarlierUnknown ? [text.earlierUnknown] : from === null ? [text.newFile] : [];
   return (
-    <section class="card diff">
-      <header>
-        <Icon name="edit" />
-        <h3 class="path">{path}</h3>
-        <span class="soft cut remark">{note ?? (from === null ? text.newFile : null)}</span>
-        <span class="push" />
-        {versions}
-      </header>
+    <FileSection
+      sessionId={sessionId}
+      path={path}
+      element={element}
+      mayChange={isChangeable}
+      isFile={to !== null}
+      added={diff?.added ?? 0}
+      removed={diff?.removed ?? 0}
+      remarks={oldPath !== undefined ? [text.renamedFrom(oldPath)] : to === null ? [text.changes.deleted] : origin}
+      lines={lines}
+      version={`${from} ${to}`}
+      actions={
+        <Link to={{ page: "file", sessionId, path }} class="icon-button" aria-label={text.versionsOf(path)} title={text.versions}>
+          <Drawing node={RotateCcwClock} size={14} />
+        </Link>
+      }
+    >
       {problem !== null && <Problem error={problem} size={size} />}
-      {value !== null && <BinaryChange before={value[0]} after={value[1]} />}
-      {value === null && problem === null && <Skeleton lines={3} />}
-    </section>
+      {diff !== null && <p class="soft padded">{size === 0 ? text.emptyFile : text.sameContent}</p>}
+      {diff === null && value !== null && <BinaryChange before={value[0]} after={value[1]} />}
+      {isLoading && <Skeleton lines={3} />}
+    </FileSection>
   );
 });
 

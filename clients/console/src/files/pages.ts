@@ -1,5 +1,3 @@
 import { page } from "../page-declaration.ts";
 
-export const changes = page({ paths: ["s/:sessionId/changes"] });
-
-export const file = page({ paths: ["s/:sessionId/files/*path"] });
+export const file = page({ paths: ["s/:sessionId/files", "s/:sessionId/files/*path"] });

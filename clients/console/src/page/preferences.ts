@@ -7,13 +7,15 @@ export interface Preferences {
   readonly shortcuts: boolean;
   /** Whether the browser notifies while the page is hidden. Also needs the browser's permission. */
   readonly notifications: boolean;
-  /** Whether plan and files are shown beside the conversation, if there is room. */
+  /** Whether the workspace pane opens by itself beside the conversation, if there is room and something to review. */
   readonly panel: boolean;
+  /** Whether diffs show the earlier and the new file side by side, if there is room. */
+  readonly splitDiff: boolean;
   /** Agent of the last new task. */
   readonly agent: string | null;
 }
 
-const DEFAULTS: Preferences = { theme: "system", shortcuts: true, notifications: false, panel: true, agent: null };
+const DEFAULTS: Preferences = { theme: "system", shortcuts: true, notifications: false, panel: true, splitDiff: false, agent: null };
 /** Copy in this browser, so that a page does not change its theme while it loads. */
 const KEY = "console.preferences";
 

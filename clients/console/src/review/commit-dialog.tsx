@@ -10,7 +10,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Form, Problem } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { remarksOn } from "./changed-file.tsx";
+import { remarksOn } from "./file-remarks.ts";
 import { suggestedTitle } from "./session-origin.ts";
 import { readChanges } from "./use-changes.ts";
 import { withDetails } from "./with-details.ts";

@@ -1,16 +1,20 @@
-import type { JSX } from "preact";
+import RotateCw from "lucide/dist/esm/icons/rotate-cw.mjs";
+import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
-import { type ChangedFilePage, GatewayError, type Session } from "#sdk";
-import type { SessionView } from "#sdk/view";
+import { type ChangedFilePage, GatewayError } from "#sdk";
 import { Counts } from "../content/counts.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { rewinding } from "../gateway/rewinding.ts";
+import { open } from "../page/router.ts";
+import type { TabProps } from "../pane/tabs.tsx";
 import { reviewText as text } from "../texts/review.ts";
 import { Failure } from "../ui/failure.tsx";
-import { Icon } from "../ui/icon.tsx";
+import { Drawing, Icon } from "../ui/icon.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { PAGE } from "../ui/use-lists.ts";
 import { ChangedFileCard } from "./changed-file.tsx";
+import { ChangesFrame } from "./changes-frame.tsx";
+import { OtherComments } from "./comment-card.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { PullRequestCard } from "./pull-request.tsx";
 import { mayChange } from "./session-access.ts";
@@ -21,90 +25,104 @@ import { WayBack } from "./way-back.tsx";
 /** Number of characters of a prompt that name its turn. */
 const PROMPT_LENGTH = 60;
 
-interface GitChangesProps {
-  readonly session: Session;
-  readonly view: SessionView;
-  /** Shown if the workspace turns out to be no git repository. */
-  readonly withoutGit: JSX.Element;
+interface GitChangesProps extends TabProps {
+  /** Draws the tab if the workspace turns out to be no git repository. */
+  readonly withoutGit: (failure: ComponentChildren) => JSX.Element;
 }
 
 /** The changes of a session's repository, and their way back. */
-export function GitChanges({ session, view, withoutGit }: GitChangesProps): JSX.Element {
-  const [wanted, setWanted] = useState<Scope>("branch");
+export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: GitChangesProps): JSX.Element {
+  const { id: sessionId } = session;
+  const [wanted, setWanted] = useState<"branch" | "uncommitted">("branch");
   const [count, setCount] = useState(PAGE);
-  const turn = view.turns.find(({ id }) => wanted === `turn ${id}`);
-  // The chosen turn may have been rewound.
-  const scope = wanted.startsWith("turn ") && turn === undefined ? "branch" : wanted;
-  const { value, problem, reload } = useChanges(session.id, view, scope, count);
-  if (scope === "branch" && problem instanceof GatewayError && problem.code === "INVALID_STATE") {
-    return (
-      <>
-        <Failure message={problem.message} onRetry={reload} />
-        {withoutGit}
-      </>
-    );
-  }
-  const { shown, branch } = value?.scope === scope ? value : { shown: null, branch: null };
-  const choose = (chosen: Scope) => {
-    setWanted(chosen);
+  const turnId = "turnId" in route ? route.turnId : undefined;
+  const turn = view.turns.find(({ id }) => id === turnId);
+  // The chosen turn may have been rewound. In a long session it may just not be loaded.
+  const scope: Scope = turnId !== undefined && (turn !== undefined || view.firstSeq > 1) ? `turn ${turnId}` : wanted;
+  const { value, problem, reload } = useChanges(sessionId, view, scope, count, isPaneOpen ? route : null);
+  const failure = problem !== null && <Failure message={problem.message} onRetry={reload} />;
+  if (scope === "branch" && problem instanceof GatewayError && problem.code === "INVALID_STATE") return withoutGit(failure);
+  const shown = value?.scope === scope ? value.shown : null;
+  const choose = (chosen: string) => {
+    const isTurn = chosen !== "branch" && chosen !== "uncommitted";
+    if (!isTurn) setWanted(chosen);
     setCount(PAGE);
+    open(isTurn ? { page: "changes", sessionId, turnId: chosen.slice("turn ".length) } : { page: "changes", sessionId }, true);
   };
   const base = session.pullRequest?.state === "open" ? session.pullRequest.base : originOf(session)?.ref;
   const isIdle = view.activeTurn === null && view.queue.length === 0;
+  const choice = (
+    <select class="agent-choice" aria-label={text.whichChanges} value={scope} onChange={({ currentTarget }) => choose(currentTarget.value)}>
+      <option value="branch">{text.scopeBranch(base)}</option>
+      <option value="uncommitted">{text.scopeUncommitted}</option>
+      <optgroup label={text.turns}>
+        {view.turns.toReversed().map(({ id, start }) => (
+          <option key={id} value={`turn ${id}`} label={start?.text.slice(0, PROMPT_LENGTH) || text.turnOfAgent} />
+        ))}
+        {turn === undefined && scope !== wanted && <option value={scope} label={text.earlierTurn} />}
+      </optgroup>
+    </select>
+  );
   return (
-    <div class="column changes">
-      <header class="review-header">
-        {shown !== null && <h2>{text.changedCount(shown.totals.files)}</h2>}
-        {shown !== null && <Counts added={shown.totals.additions} removed={shown.totals.deletions} />}
-        <span class="push" />
-        <button type="button" class="quiet" onClick={reload}>
-          {text.refresh}
-        </button>
-        <select
-          class="agent-choice"
-          aria-label={text.whichChanges}
-          value={scope}
-          onChange={({ currentTarget }) => choose(currentTarget.value as Scope)}
-        >
-          <option value="branch">{text.scopeBranch(base)}</option>
-          <option value="uncommitted">{text.scopeUncommitted}</option>
-          <optgroup label={text.turns}>
-            {view.turns.toReversed().map(({ id, start }) => (
-              <option key={id} value={`turn ${id}`}>
-                {start?.text.slice(0, PROMPT_LENGTH) || text.turnOfAgent}
-              </option>
-            ))}
-          </optgroup>
-        </select>
-        {turn !== undefined && mayChange(session) && (
-          <button
-            type="button"
-            class="button"
-            disabled={!isIdle}
-            onClick={() => {
-              rewinding.value = turn;
-            }}
-          >
-            {text.rewindTurn}
+    <ChangesFrame scope={choice}>
+      <div class="changes-notes">
+        <header class="review-header">
+          {shown !== null && <h2>{text.changedCount(shown.totals.files)}</h2>}
+          {shown !== null && <Counts added={shown.totals.additions} removed={shown.totals.deletions} />}
+          <span class="push" />
+          {turn !== undefined && mayChange(session) && (
+            <button
+              type="button"
+              class="button small"
+              disabled={!isIdle}
+              onClick={() => {
+                rewinding.value = turn;
+              }}
+            >
+              {text.rewindTurn}
+            </button>
+          )}
+          <button type="button" class="icon-button" aria-label={text.refresh} title={text.refresh} onClick={reload}>
+            <Drawing node={RotateCw} size={14} />
           </button>
-        )}
-        {shown !== null && branch !== null && <WayBack session={session} view={view} shown={shown} branch={branch} onChange={reload} />}
-      </header>
-      {problem !== null && <Failure message={problem.message} onRetry={reload} />}
-      {shown === null && problem === null && <Skeleton lines={6} />}
-      {turn === undefined && session.pullRequest !== undefined && <PullRequestCard session={session} pullRequest={session.pullRequest} />}
-      {session.inPlace && shown !== null && shown.totals.files > 0 && <p class="soft">{text.inPlaceChanges}</p>}
-      {shown !== null && <Remarks changes={shown} />}
-      {shown?.totals.files === 0 && <p class="empty">{scope === "uncommitted" ? text.nothingUncommitted : text.noChanges}</p>}
+          {value !== null && (
+            <WayBack
+              session={session}
+              view={view}
+              shown={value.shown}
+              reviewed={value.scope === "uncommitted" ? value.shown : value.branch}
+              branch={value.branch}
+              isInHeader={isPaneOpen}
+              onChange={reload}
+            />
+          )}
+        </header>
+        {failure}
+        {shown === null && problem === null && <Skeleton lines={6} />}
+        {scope === wanted && session.pullRequest !== undefined && <PullRequestCard session={session} pullRequest={session.pullRequest} />}
+        {session.inPlace && shown !== null && shown.totals.files > 0 && <p class="soft">{text.inPlaceChanges}</p>}
+        {shown !== null && <Remarks changes={shown} />}
+        {shown?.totals.files === 0 && <p class="empty">{scope === "uncommitted" ? text.nothingUncommitted : text.noChanges}</p>}
+      </div>
+      {(shown ?? problem) !== null && <OtherComments sessionId={sessionId} listed={shown?.items ?? []} />}
       {shown?.items.map((file) => (
-        <ChangedFileCard key={`${scope} ${file.path}`} sessionId={session.id} file={file} from={shown.from} to={shown.to} />
+        <ChangedFileCard
+          key={`${scope} ${file.path}`}
+          sessionId={sessionId}
+          file={file}
+          from={shown.from}
+          to={shown.to}
+          mayChange={mayChange(session)}
+        />
       ))}
       {shown !== null && shown.nextCursor !== null && (
-        <button type="button" class="button" onClick={() => setCount(count + PAGE)}>
-          {text.showMore(shown.totals.files - shown.items.length)}
-        </button>
+        <div class="more-changes">
+          <button type="button" class="button" onClick={() => setCount(count + PAGE)}>
+            {text.showMore(shown.totals.files - shown.items.length)}
+          </button>
+        </div>
       )}
-    </div>
+    </ChangesFrame>
   );
 }
 

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { reviewText as text } from "../texts/review.ts";
+import { GitIcon } from "./git-icons.tsx";
 import { PullRequestLink } from "./pull-request.tsx";
 import { originOf, shortHash } from "./session-origin.ts";
 
@@ -22,7 +23,8 @@ export function RepositoryLine({ session, view }: { session: Session; view: Sess
   return (
     <>
       <span class="soft cut place" title={branch}>
-        {name} · {branch}
+        {name} <GitIcon name="branch" size={13} /> {branch}
+        {origin.ref !== undefined && origin.ref !== branch && ` ${text.intoBranch(origin.ref)}`}
       </span>
       {session.pullRequest !== undefined && <PullRequestLink pullRequest={session.pullRequest} />}
     </>

@@ -11,8 +11,8 @@ export type Scope = "branch" | "uncommitted" | `turn ${string}`;
 interface Review {
   readonly scope: Scope;
   readonly shown: ChangedFilePage;
-  /** The changes of the whole branch; null for the scope of a turn. */
-  readonly branch: ChangedFilePage | null;
+  /** The changes of the whole branch. Their files may be missing. */
+  readonly branch: ChangedFilePage;
 }
 
 /** Reads the changes of a session with at least `count` files, if it has that many. @throws GatewayError */
@@ -31,8 +31,16 @@ export async function readChanges(sessionId: string, scope: Scope, count: number
 /**
  * Loads the changes of a session, and again after each event that may have changed them. Reading takes a checkpoint, so checkpoints are
  * not among these events: two pages would keep each other loading.
+ *
+ * @param visit changes when the person returns to them; null while nobody sees them, and they are not renewed
  */
-export function useChanges(sessionId: string, view: SessionView, scope: Scope, count: number): Loaded<Review> & { reload: () => void } {
+export function useChanges(
+  sessionId: string,
+  view: SessionView,
+  scope: Scope,
+  count: number,
+  visit: object | null,
+): Loaded<Review> & { reload: () => void } {
   const [reloads, setReloads] = useState(0);
   const reload = () => setReloads((earlier) => earlier + 1);
   const latest = useRef<Promise<unknown>>(Promise.resolve());
@@ -43,6 +51,8 @@ export function useChanges(sessionId: string, view: SessionView, scope: Scope, c
     addEventListener("focus", reload);
     return () => removeEventListener("focus", reload);
   }, []);
+  const causes = useRef<readonly unknown[]>([]);
+  if (visit !== null) causes.current = [visit, scope, count, reloads, view.files, view.turns.length, view.activeTurn === null, lastEvent];
   const loaded = useLoaded(() => {
     const request = {};
     newest.current = request;
@@ -50,11 +60,11 @@ export function useChanges(sessionId: string, view: SessionView, scope: Scope, c
     const review = latest.current.then(() => (newest.current === request ? readReview(sessionId, scope, count) : null));
     latest.current = review.catch(() => undefined);
     return review;
-  }, [scope, count, reloads, view.files, view.turns.length, view.activeTurn === null, lastEvent]);
+  }, causes.current);
   return { ...loaded, reload };
 }
 
 async function readReview(sessionId: string, scope: Scope, count: number): Promise<Review> {
   const shown = await readChanges(sessionId, scope, count);
-  return { scope, shown, branch: scope === "branch" ? shown : scope === "uncommitted" ? await readChanges(sessionId, "branch", 1) : null };
+  return { scope, shown, branch: scope === "branch" ? shown : await readChanges(sessionId, "branch", 1) };
 }

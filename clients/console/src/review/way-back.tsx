@@ -1,4 +1,4 @@
-import type { JSX } from "preact";
+import { createPortal, type JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { ChangedFilePage, CommitReceipt, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
@@ -6,11 +6,14 @@ import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { attempt } from "../page/problems.ts";
 import { SIGN_IN } from "../page/root.ts";
+import { open } from "../page/router.ts";
 import { saveFile } from "../page/save-file.ts";
+import { waysSlot } from "../pane/layout.ts";
 import { reviewText as text } from "../texts/review.ts";
 import { Menu } from "../ui/menu.tsx";
 import { CommitDialog, HookDialog } from "./commit-dialog.tsx";
 import { DeliveryDialog, DeliveryOutcome } from "./delivery-dialog.tsx";
+import { GitIcon } from "./git-icons.tsx";
 import { offeredWays, type Way } from "./offered-ways.ts";
 import { PullRequestDialog } from "./pull-request-dialog.tsx";
 import { mayChange } from "./session-access.ts";
@@ -21,6 +24,10 @@ interface WayBackProps {
   readonly view: SessionView;
   /** The changes that the person sees. */
   readonly shown: ChangedFilePage;
+  /** The changes up to the working files, which are committed or delivered. */
+  readonly reviewed: ChangedFilePage;
+  /** Whether the buttons go into the header of the session, if that has room. */
+  readonly isInHeader: boolean;
   /** The changes of the whole branch. */
   readonly branch: ChangedFilePage;
   /** Called when the changes have to be loaded again. */
@@ -33,7 +40,7 @@ type Task =
   | { readonly way: "hook"; readonly from: string; readonly to: string };
 
 /** The next step for the changes of a session as a button, and the other ones in a menu. */
-export function WayBack({ session, view, shown, branch, onChange }: WayBackProps): JSX.Element {
+export function WayBack({ session, view, shown, reviewed, branch, isInHeader, onChange }: WayBackProps): JSX.Element {
   const [task, setTask] = useState<Task | null>(null);
   const [isOutdated, setOutdated] = useState(false);
   const { id: sessionId, pullRequest } = session;
@@ -52,7 +59,7 @@ export function WayBack({ session, view, shown, branch, onChange }: WayBackProps
   const begin = (way: Way) => {
     setOutdated(false);
     if (way === "patch") attempt(savePatch(session, shown));
-    else setTask({ way, reviewed: shown });
+    else setTask({ way, reviewed });
   };
   const close = () => setTask(null);
   const committed = ({ commit, tree, expectedTree }: CommitReceipt) => {
@@ -62,14 +69,25 @@ export function WayBack({ session, view, shown, branch, onChange }: WayBackProps
   };
   const outdated = () => {
     setOutdated(true);
+    open({ page: "changes", sessionId });
     close();
     onChange();
   };
   const mustWait = next === "commit" && view.activeTurn !== null;
   const common = { session, onClose: close, onCommit: () => begin("commit") };
-  return (
+  const slot = isInHeader ? waysSlot.value : null;
+  const actions = (
     <>
       <span class="ways">
+        {others.length > 0 && (
+          <Menu label={text.otherWays} icon="open" isLabelled>
+            {others.map((way) => (
+              <button key={way} type="button" onClick={() => begin(way)}>
+                {nameOf(way)}
+              </button>
+            ))}
+          </Menu>
+        )}
         {next !== undefined && (
           <button
             type="button"
@@ -78,27 +96,11 @@ export function WayBack({ session, view, shown, branch, onChange }: WayBackProps
             title={mustWait ? text.commitAfterTurn : undefined}
             onClick={() => begin(next)}
           >
+            <GitIcon name={next === "commit" || next === "pullRequest" ? next : "branch"} />
             {nameOf(next)}
           </button>
         )}
-        {others.length > 0 && (
-          <Menu label={text.otherWays} icon="more">
-            {others.map((way) => (
-              <button key={way} type="button" onClick={() => begin(way)}>
-                {nameOf(way)}
-              </button>
-            ))}
-          </Menu>
-        )}
       </span>
-      {isOutdated && (
-        <p class="warning" role="alert">
-          {text.changedSinceReview}
-        </p>
-      )}
-      {delivery !== undefined && next === undefined && pullRequest === undefined && task === null && (
-        <DeliveryOutcome how={delivery.how} branch={delivery.branch} />
-      )}
       {task === null ? null : task.way === "hook" ? (
         <HookDialog sessionId={sessionId} from={task.from} to={task.to} onClose={close} />
       ) : task.way === "commit" ? (
@@ -107,6 +109,19 @@ export function WayBack({ session, view, shown, branch, onChange }: WayBackProps
         <PullRequestDialog {...common} reviewed={task.reviewed} />
       ) : (
         <DeliveryDialog {...common} how={task.way} reviewed={task.reviewed} />
+      )}
+    </>
+  );
+  return (
+    <>
+      {slot === null ? actions : createPortal(actions, slot)}
+      {isOutdated && (
+        <p class="warning" role="alert">
+          {text.changedSinceReview}
+        </p>
+      )}
+      {delivery !== undefined && next === undefined && pullRequest === undefined && task === null && (
+        <DeliveryOutcome how={delivery.how} branch={delivery.branch} />
       )}
     </>
   );

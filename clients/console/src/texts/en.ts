@@ -179,13 +179,10 @@ export const text = {
   sessionFailed: "The session cannot be shown",
 
   // Panel and menu
-  panel: "Plan and files",
   plan: "Plan",
   steps: (done: number, all: number) => `${done} of ${all}`,
   progress: { pending: "to do", in_progress: "running", completed: "done" },
-  changedFiles: "Changed files",
   changes: { created: "new", modified: "changed", deleted: "deleted" },
-  emptyPanel: "The agent's plan and the files that it changes appear here.",
   usage: "Usage",
   cacheUse: (read: number, written: number) =>
     read + written === 0 ? undefined : `${count(read, "token", "tokens")} read from the cache, ${number(written)} written to it`,

@@ -12,13 +12,15 @@ interface MenuProps {
   readonly icon: IconName;
   /** Whether it has fields instead of actions. It then stays open until the person clicks beside it. */
   readonly isForm?: boolean;
+  /** Whether the button shows its label before the icon. */
+  readonly isLabelled?: boolean;
   /** Further classes of the button. */
   readonly class?: string;
   readonly children: ComponentChildren;
 }
 
 /** A button that opens a list of actions below it, or above it at the end of the page. */
-export function Menu({ label, icon, isForm = false, class: className = "", children }: MenuProps): JSX.Element {
+export function Menu({ label, icon, isForm = false, isLabelled = false, class: className = "", children }: MenuProps): JSX.Element {
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
   const place = ({ currentTarget, newState }: ToggleEvent & { currentTarget: HTMLElement }) => {
@@ -34,8 +36,16 @@ export function Menu({ label, icon, isForm = false, class: className = "", child
   };
   return (
     <>
-      <button ref={button} type="button" class={`icon-button ${className}`} popovertarget={id} aria-label={label} title={label}>
-        <Icon name={icon} size={18} />
+      <button
+        ref={button}
+        type="button"
+        class={`${isLabelled ? "button" : "icon-button"} ${className}`}
+        popovertarget={id}
+        aria-label={label}
+        title={label}
+      >
+        {isLabelled && label}
+        <Icon name={icon} size={isLabelled ? 14 : 18} />
       </button>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: only the click on an action is handled, which closes the menu */}
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: keys that press a button send a click, too */}

@@ -1,0 +1,37 @@
+import { type ReadonlySignal, signal } from "@preact/signals";
+import { type Stored, stored } from "../page/stored.ts";
+
+function matching(query: string): ReadonlySignal<boolean> {
+  const media = matchMedia(query);
+  const matches = signal(media.matches);
+  media.addEventListener("change", () => {
+    matches.value = media.matches;
+  });
+  return matches;
+}
+
+/** Whether the pane has room beside the conversation. Otherwise it takes its place. */
+export const isWide = matching("(min-width: 1100px)");
+export const isPhone = matching("(max-width: 759px)");
+
+/** The place in the session's header for the actions on its changes; null while there is none. */
+export const waysSlot = signal<HTMLElement | null>(null);
+
+/** The size of a part of the page, in percent of its container. */
+export interface Share extends Stored<number> {
+  readonly min: number;
+  readonly max: number;
+  readonly initial: number;
+}
+
+function share(name: string, min: number, initial: number, max: number): Share {
+  return {
+    min,
+    initial,
+    max,
+    ...stored(`console.${name}`, (json) => (typeof json === "number" && json >= min && json <= max ? json : initial)),
+  };
+}
+
+export const paneWidth = share("paneWidth", 30, 62, 80);
+export const dockHeight = share("dockHeight", 15, 35, 80);

@@ -1,0 +1,109 @@
+import PanelBottom from "lucide/dist/esm/icons/panel-bottom.mjs";
+import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import type { Session } from "#sdk";
+import type { SessionView } from "#sdk/view";
+import { draftOf } from "../page/drafts.ts";
+import { pendingComments } from "../page/line-comments.ts";
+import { open } from "../page/router.ts";
+import { stored } from "../page/stored.ts";
+import { paneText as text } from "../texts/pane.ts";
+import { ErrorBoundary } from "../ui/error-boundary.tsx";
+import { Drawing } from "../ui/icon.tsx";
+import { Link } from "../ui/link.tsx";
+import { dockHeight, isWide } from "./layout.ts";
+import { Splitter } from "./splitter.tsx";
+import { type PaneRoute, type PaneTab, TABS } from "./tabs.tsx";
+import type { PaneState } from "./use-pane.ts";
+
+interface PaneProps {
+  readonly session: Session;
+  readonly view: SessionView;
+  readonly pane: PaneState;
+  /** Number of changed files. */
+  readonly changes: number;
+}
+
+/** The workspace of a session in tabs. A tab stays mounted once it was shown, and so keeps its place, its edits and its connection. */
+export function Pane({ session, view, pane: { isOpen, isCovering, visited }, changes }: PaneProps): JSX.Element {
+  const { id: sessionId } = session;
+  const tabs = TABS.filter(({ isOffered }) => isOffered?.(session) ?? true);
+  const dock = stored(`console.dock ${sessionId}`, (json) => json === true);
+  const dockable = isWide.value ? tabs.find(({ canDock }) => canDock) : undefined;
+  const docked = dock.current.value ? dockable : undefined;
+  const [mounted] = useState(() => new Set<PaneTab["page"]>(["changes"]));
+  const above = tabs.filter((tab) => tab !== docked);
+  const current = visited.findLast(({ page }) => above.some((tab) => tab.page === page))?.page ?? "changes";
+  mounted.add(current).add(docked?.page ?? current);
+  const routeOf = ({ page }: PaneTab) => visited.find((route) => route.page === page) ?? ({ page, sessionId } as PaneRoute);
+  useReturnToDraft(sessionId, isCovering);
+  return (
+    <aside
+      class={`pane ${docked === undefined ? "" : "with-dock"}`}
+      style={{ "--dock": `${dockHeight.current.value}%` }}
+      aria-label={text.pane}
+      hidden={!isOpen}
+    >
+      <div class="pane-bar">
+        <nav class="tabs" aria-label={text.paneTabs}>
+          {above.map((tab) => (
+            <Link key={tab.page} to={routeOf(tab)} aria-current={tab.page === current ? "page" : undefined}>
+              <Drawing node={tab.icon} size={14} />
+              {tab.name}
+              {tab.page === "changes" && changes > 0 && ` ${changes}`}
+            </Link>
+          ))}
+        </nav>
+        {dockable !== undefined && (
+          <button
+            type="button"
+            class="icon-button"
+            aria-label={text.dockBelow(dockable.name)}
+            title={text.dockBelow(dockable.name)}
+            aria-pressed={docked !== undefined}
+            onClick={() => dock.set(docked === undefined)}
+          >
+            <Drawing node={PanelBottom} size={17} />
+          </button>
+        )}
+      </div>
+      {tabs
+        .filter(({ page }) => mounted.has(page))
+        .map((tab) => (
+          <div key={tab.page} class={`pane-tab ${tab === docked ? "docked" : ""}`} hidden={tab !== docked && tab.page !== current}>
+            <ErrorBoundary instead={<p class="bad not-drawn">{text.notDrawn}</p>}>
+              <tab.Content session={session} view={view} route={routeOf(tab)} isPaneOpen={isOpen} />
+            </ErrorBoundary>
+          </div>
+        ))}
+      {docked !== undefined && <Splitter label={text.dockHeight(docked.name)} orientation="horizontal" share={dockHeight} />}
+      {isCovering && <WaitingComments sessionId={sessionId} />}
+    </aside>
+  );
+}
+
+/** Shows the conversation when a tab that covers it has put something into the text field. */
+function useReturnToDraft(sessionId: string, isCovering: boolean): void {
+  useEffect(() => {
+    if (!isCovering) return;
+    const draft = draftOf(sessionId);
+    const before = draft.peek();
+    return draft.subscribe((now) => {
+      if (now !== before) open({ page: "conversation", sessionId });
+    });
+  }, [isCovering]);
+}
+
+/** The way to the text field, while it is covered and comments wait for it. */
+function WaitingComments({ sessionId }: { sessionId: string }): JSX.Element | null {
+  const { length } = pendingComments(sessionId);
+  if (length === 0) return null;
+  return (
+    <p class="waiting-comments">
+      {text.commentsWait(length)}
+      <Link to={{ page: "conversation", sessionId }} class="button primary">
+        {text.toMessage}
+      </Link>
+    </p>
+  );
+}

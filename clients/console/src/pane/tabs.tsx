@@ -1,0 +1,60 @@
+import type { IconNode } from "lucide";
+import FileDiff from "lucide/dist/esm/icons/file-diff.mjs";
+import FolderTree from "lucide/dist/esm/icons/folder-tree.mjs";
+import ListChecks from "lucide/dist/esm/icons/list-checks.mjs";
+import type { FunctionComponent } from "preact";
+import type { Session } from "#sdk";
+import type { SessionView } from "#sdk/view";
+import type { Route } from "../page/routes.ts";
+import { paneText as text } from "../texts/pane.ts";
+import { later } from "../ui/later.tsx";
+import { PlanTab } from "./plan-tab.tsx";
+
+/** A route that opens the pane. */
+export type PaneRoute = Exclude<Extract<Route, { sessionId: string }>, { page: "conversation" }>;
+
+export interface TabProps {
+  readonly session: Session;
+  readonly view: SessionView;
+  /** The route that opened the tab last. */
+  readonly route: PaneRoute;
+  /** False while the pane is closed. The tab stays mounted then, as it does behind other tabs. */
+  readonly isPaneOpen: boolean;
+}
+
+export interface PaneTab {
+  readonly page: PaneRoute["page"];
+  readonly name: string;
+  readonly icon: IconNode;
+  /** Fills the height of its container. */
+  readonly Content: FunctionComponent<TabProps>;
+  /** Whether it can be shown below the other tabs. */
+  readonly canDock?: boolean;
+  /** Default: it is offered in every session. */
+  readonly isOffered?: (session: Session) => boolean;
+}
+
+const FilePage = later(async () => (await import("../files/file-page.tsx")).FilePage);
+
+/** The tabs of the pane, in their order. */
+export const TABS: readonly PaneTab[] = [
+  { page: "changes", name: text.changesTab, icon: FileDiff, Content: later(async () => (await import("../files/changes.tsx")).Changes) },
+  {
+    page: "file",
+    name: text.filesTab,
+    icon: FolderTree,
+    Content: ({ session, view, route }) =>
+      "path" in route ? (
+        <div class="pane-scroller">
+          <FilePage
+            key={route.path}
+            sessionId={session.id}
+            path={route.path}
+            newest={view.files.find(({ path }) => path === route.path)?.last.iteration ?? 0}
+          />
+        </div>
+      ) : null,
+  },
+
+  { page: "plan", name: text.plan, icon: ListChecks, Content: PlanTab },
+];

@@ -1,0 +1,35 @@
+import { computed } from "@preact/signals";
+import type { ComponentChildren, JSX } from "preact";
+import { prefer, preferences } from "../page/preferences.ts";
+import { isPhone } from "../pane/layout.ts";
+import { diffText as text } from "../texts/diff.ts";
+import { Switch } from "../ui/switch.tsx";
+
+/** Whether diffs show both versions side by side. */
+export const isSplit = computed(() => preferences.value.splitDiff && !isPhone.value);
+
+/** The tab Changes: the choice of what is compared and of the layout, above a list that scrolls. */
+export function ChangesFrame({ scope, children }: { scope: ComponentChildren; children: ComponentChildren }): JSX.Element {
+  return (
+    <div class="changes">
+      <div class="diff-tools">
+        {scope}
+        {!isPhone.value && (
+          <Switch
+            label={text.diffLayout}
+            value={isSplit.value ? "split" : "unified"}
+            choices={[
+              { value: "unified", name: text.unified },
+              { value: "split", name: text.split },
+            ]}
+            onChange={(layout) => prefer({ splitDiff: layout === "split" })}
+          />
+        )}
+      </div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
+      <div class="pane-scroller" tabIndex={0}>
+        {children}
+      </div>
+    </div>
+  );
+}

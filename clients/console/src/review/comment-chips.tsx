@@ -1,0 +1,32 @@
+import type { JSX } from "preact";
+import { editedComment, pendingComments, removeComment } from "../page/line-comments.ts";
+import { open, route } from "../page/router.ts";
+import { paneText as text } from "../texts/pane.ts";
+import { Icon } from "../ui/icon.tsx";
+
+/** The comments that go with the next prompt. Each opens its line in the tab Changes. */
+export function CommentChips({ sessionId }: { sessionId: string }): JSX.Element | null {
+  const comments = pendingComments(sessionId);
+  if (comments.length === 0) return null;
+  const edit = (id: string) => {
+    if (route.value.page !== "changes") open({ page: "changes", sessionId });
+    editedComment.value = id;
+  };
+  return (
+    <ul class="comment-chips" aria-label={text.pendingComments}>
+      {comments.map(({ id, path, line, text: content }) => (
+        <li key={id}>
+          <button type="button" title={content} aria-label={text.editComment(`${path}:${line}`)} onClick={() => edit(id)}>
+            <Icon name="message" size={13} />
+            <code class="cut">
+              {path.slice(path.lastIndexOf("/") + 1)}:{line}
+            </code>
+          </button>
+          <button type="button" aria-label={text.deleteComment(`${path}:${line}`)} onClick={() => removeComment(sessionId, id)}>
+            <Icon name="close" size={13} />
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
