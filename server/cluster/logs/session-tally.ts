@@ -45,7 +45,7 @@ export class SessionTally {
       const [text = ""] = texts;
       if (kind === SECTION.events) {
         if (this.#addEvents(firstSeq, texts, recorded)) isNotable = true;
-        lastEvent = texts.findLast((json) => !isCounted(eventTypeOf(json)) || isUpdate(JSON.parse(json))) ?? lastEvent;
+        lastEvent = texts.findLast(setsUpdatedAt) ?? lastEvent;
         continue;
       }
       isNotable = true;
@@ -81,4 +81,9 @@ export class SessionTally {
     if (event.type === "queue.updated") this.#queued.delete(event.withdrawn ?? "");
     else if (event.type.startsWith("turn_") && "turnId" in event) this.#queued.delete(event.turnId ?? "");
   }
+}
+
+function setsUpdatedAt(json: string): boolean {
+  const type = eventTypeOf(json);
+  return isUpdate(isCounted(type) ? JSON.parse(json) : { type });
 }

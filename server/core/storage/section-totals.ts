@@ -28,7 +28,7 @@ export function addSection(before: SessionTotals, { firstSeq, payload }: Section
     const type = eventTypeOf(json);
     const counted = isCounted(type) ? (JSON.parse(json) as CountedEvent) : undefined;
     if (counted !== undefined) totals = addEvent(totals, counted);
-    if (counted === undefined || isUpdate(counted)) lastUpdate = json;
+    if (isUpdate(counted ?? { type })) lastUpdate = json;
     visit?.(seq, type, json, counted);
   }
   const updatedAt = lastUpdate === undefined ? before.updatedAt : (JSON.parse(lastUpdate) as { ts: number }).ts;

@@ -74,9 +74,13 @@ export function isCounted(type: string): boolean {
   return COUNTED.has(type);
 }
 
-/** Whether an event sets `updatedAt`. The end of an agent does not, so that sessions keep their order when the gateway restarts. */
-export function isUpdate(event: { readonly type: string; readonly status?: unknown }): boolean {
-  return event.type !== "session_state" || (event.status !== "deactivating" && event.status !== "inactive");
+/**
+ * Whether an event sets `updatedAt`. The end of an agent or its sandbox does not, nor a checkpoint, which reading the changes can
+ * cause. So sessions keep their order when the gateway restarts, and when somebody only looks at them.
+ */
+export function isUpdate({ type, status }: { readonly type: string; readonly status?: unknown }): boolean {
+  if (type === "session_state") return status !== "deactivating" && status !== "inactive";
+  return type !== "checkpoint.created" && type !== "sandbox.removed";
 }
 
 /** Returns the totals after an event. */
