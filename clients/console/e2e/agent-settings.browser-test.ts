@@ -24,7 +24,8 @@ test("a task begins with the settings of its project and of the person, until th
   expect(await dialog.getByLabel("Greeting").locator("option:checked").textContent()).toBe("Default (Good day)");
   expect(await findings(page)).toEqual([]);
   await dialog.getByRole("button", { name: "Use these settings" }).click();
-  await page.getByRole("button", { name: "Auto, Comment: Off", exact: true }).waitFor();
+  await page.getByRole("button", { name: "Mode Auto" }).waitFor();
+  await page.getByRole("button", { name: "Comment: Off", exact: true }).waitFor();
   await page.getByRole("textbox").fill("/plan");
   await page.getByRole("textbox").press("Enter");
   const mode = page.getByLabel("Mode", { exact: true }).first();

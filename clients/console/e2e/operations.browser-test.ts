@@ -13,7 +13,8 @@ test("behind a proxy that blocks the metrics, the page says so and still shows t
   await page.goto(gateway.url);
   let answer = { status: 403, body: "Forbidden" };
   await page.route("**/metrics", (route) => route.fulfill(answer));
-  await page.getByRole("link", { name: "Operations" }).first().click();
+  await page.getByRole("link", { name: "Settings" }).click();
+  await page.getByRole("link", { name: "Load and health" }).click();
   await page.getByText("A reverse proxy answers at /metrics instead of the gateway (HTTP 403).").waitFor();
   await page.getByText("The gateway is ready").waitFor();
   expect(await page.locator(".chart").count()).toBe(0);

@@ -10,6 +10,7 @@ import { attempt, problem } from "./page/problems.ts";
 import { open, pages, route } from "./page/router.ts";
 import { suspendShortcuts, useShortcuts } from "./page/shortcuts.ts";
 import type { DialogName } from "./shell/dialogs.tsx";
+import { shownEntries } from "./shell/folded-groups.ts";
 import { dialogs, loadDialogs } from "./shell/later-dialogs.ts";
 import { beginTask, Sidebar } from "./shell/sidebar.tsx";
 import { text } from "./texts/en.ts";
@@ -111,8 +112,8 @@ function Page(): JSX.Element {
 
 /** Opens the session below or above the current one in the list. */
 function moveTo(step: 1 | -1): void {
-  const { needsYou, working, recent } = groups.value;
-  const ids = [...needsYou, ...working, ...recent].map(({ session }) => session.id);
+  const { needsYou, byRepository } = groups.value;
+  const ids = [...needsYou, ...byRepository.flatMap(shownEntries)].map(({ session }) => session.id);
   const { value } = route;
   const current = "sessionId" in value ? ids.indexOf(value.sessionId) : step === 1 ? -1 : ids.length;
   const sessionId = ids[current + step];

@@ -9,6 +9,7 @@ import { followInbox } from "./gateway/inbox.ts";
 import { loadGithub } from "./gateway/repositories.ts";
 import { onRequest, watchSessions } from "./gateway/sessions.ts";
 import { isEntering, signInAgain } from "./gateway/token.ts";
+import { trackSeenSessions } from "./gateway/unread-sessions.ts";
 import { keepFocus } from "./page/kept-focus.ts";
 import { attempt } from "./page/problems.ts";
 import { route, startRouter } from "./page/router.ts";
@@ -33,6 +34,7 @@ render(<App />, element);
 keepFocus();
 
 watchSessions();
+trackSeenSessions();
 const loadNotifications = () => import("./gateway/notifications.ts");
 onRequest.add((session, request) => {
   if (document.hidden) attempt(loadNotifications().then(({ notify }) => notify(session, request)));

@@ -4,7 +4,8 @@ export const members = page({
   paths: ["settings/members"],
   title: "Members",
   permission: "member:read",
-  position: 130,
+  group: "Team",
+  position: 300,
   load: async () => (await import("./members-page.tsx")).MembersPage,
 });
 
@@ -12,7 +13,8 @@ export const roles = page({
   paths: ["settings/roles"],
   title: "Roles",
   permission: "member:read",
-  position: 140,
+  group: "Team",
+  position: 310,
   load: async () => (await import("./roles-page.tsx")).RolesPage,
 });
 
@@ -20,6 +22,7 @@ export const keys = page({
   paths: ["settings/keys"],
   title: "API keys",
   permission: "config:write",
-  position: 170,
+  group: "Connections",
+  position: 430,
   load: async () => (await import("./keys-page.tsx")).KeysPage,
 });

@@ -4,6 +4,7 @@ export const agents = page({
   paths: ["settings/agents"],
   title: "Agents",
   permission: "session:read",
-  position: 120,
+  group: "Agents",
+  position: 200,
   load: async () => (await import("./agents-page.tsx")).AgentsPage,
 });

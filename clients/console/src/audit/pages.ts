@@ -4,6 +4,7 @@ export const audit = page({
   paths: ["settings/audit"],
   title: "Audit",
   permission: "audit:read",
-  position: 240,
+  group: "Operations",
+  position: 520,
   load: async () => (await import("./audit-page.tsx")).AuditPage,
 });

@@ -81,17 +81,6 @@ export function settingsIn(form: Readonly<Record<string, string>>): SettingValue
   return { ...(modeId ? { modeId } : {}), ...(options.length === 0 ? {} : { options: Object.fromEntries(options) }) };
 }
 
-/** Lists chosen values by their names, or by their IDs if the agent does not offer them. */
-export function summaryOf(values: SettingValues, offered: AgentSettings | null): string {
-  const fields = offered === null ? [] : fieldsOf(offered);
-  const names = [...byFieldName(values)].map(([name, value]) => {
-    const field = fields.find((candidate) => candidate.name === name);
-    const choice = field?.choices.find(([candidate]) => candidate === value)?.[1] ?? value;
-    return name.startsWith(BOOLEAN_PREFIX) ? `${field?.label ?? optionIdOf(name)}: ${choice}` : choice;
-  });
-  return names.join(", ");
-}
-
 function fieldsOf(settings: AgentSettings): SettingField[] {
   const { modes } = settings;
   const options = distinctOptions(settings).map(({ optionId, name, value, choices }) => ({

@@ -4,7 +4,8 @@ export const credentials = page({
   paths: ["settings/credentials"],
   title: "Credentials",
   permission: "credential:read",
-  position: 180,
+  group: "Agents",
+  position: 220,
   load: async () => (await import("./credentials-page.tsx")).CredentialsPage,
 });
 
@@ -12,6 +13,7 @@ export const myKeys = page({
   paths: ["settings/my-keys"],
   title: "My keys",
   permission: "session:read",
-  position: 110,
+  group: "Personal",
+  position: 120,
   load: async () => (await import("./my-keys-page.tsx")).MyKeysPage,
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { PendingRequest, Session, SessionActivity } from "#sdk";
-import { groupSessions } from "./session-groups.ts";
+import { groupSessions, isUnread } from "./session-groups.ts";
 
 function entry(name: string, fields: Partial<SessionActivity> = {}, session: Partial<Session> = {}): SessionActivity {
   const idle = {
@@ -30,4 +30,37 @@ test("who waits longest comes first, then the latest work, then the latest chang
   expect(names(groups.working)).toEqual(["second", "first"]);
   expect(names(groups.recent)).toEqual(["new", "old"]);
   expect(names(groups.archived)).toEqual(["gone"]);
+});
+
+const day = (number: number) => `2026-01-0${number}T00:00:00.000Z`;
+const inRepository = (repositoryId: string, created: number) =>
+  ({ source: { repositoryId, name: "shop", kind: "folder" }, createdAt: day(created) }) as Partial<Session>;
+const outline = (entries: readonly SessionActivity[]) =>
+  groupSessions(entries).byRepository.map(({ place, entries }) => `${place?.name}: ${names(entries).join(" ")}`);
+
+test("repositories of the same name stay apart, and keep their places while agents work and ask", () => {
+  const others = [
+    entry("b", {}, inRepository("two", 2)),
+    entry("c", {}, { cwd: "C:\\code\\site\\", createdAt: day(3) }),
+    entry("d", {}, { createdAt: day(4) }),
+  ];
+  const [old, newest] = [inRepository("one", 1), inRepository("one", 5)];
+  const rest = ["undefined: d", "site: c", "shop: b"];
+  expect(outline([...others, entry("a", {}, old), entry("e", {}, newest)])).toEqual(["shop: e a", ...rest]);
+  expect(outline([...others, entry("a", {}, old), entry("e", asked(1), newest)])).toEqual(["shop: a", ...rest]);
+  const working = entry("a", { activeTurn: { turnId: "t", startedAt: 1 } }, { ...old, updatedAt: day(9) });
+  expect(outline([...others, working])).toEqual([...rest, "shop: a"]);
+});
+
+test("sessions that were changed at the same time have one order, however they arrive", () => {
+  const entries = ["a", "c", "b"].map((name) => entry(name));
+  for (const arrived of [entries, entries.toReversed()]) expect(names(groupSessions(arrived).recent)).toEqual(["c", "b", "a"]);
+});
+
+test("a session is unread once its turn has ended after it was seen", () => {
+  const changed = { updatedAt: day(2), lastSeq: 5 };
+  expect(isUnread(entry("a", {}, changed), Date.parse(day(1)))).toBe(true);
+  expect(isUnread(entry("a", {}, changed), Date.parse(day(2)))).toBe(false);
+  expect(isUnread(entry("a", { activeTurn: { turnId: "t", startedAt: 1 } }, changed), 0)).toBe(false);
+  expect(isUnread(entry("a", {}, { ...changed, lastSeq: 0 }), 0)).toBe(false);
 });

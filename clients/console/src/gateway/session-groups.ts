@@ -1,4 +1,17 @@
-import type { SessionActivity } from "#sdk";
+import type { Session, SessionActivity } from "#sdk";
+
+/** The repository or folder that sessions work on. */
+export interface SessionPlace {
+  readonly key: string;
+  readonly name: string;
+  readonly isFolder: boolean;
+}
+
+export interface RepositoryGroup {
+  /** Null for the sessions without a repository. */
+  readonly place: SessionPlace | null;
+  readonly entries: readonly SessionActivity[];
+}
 
 export interface SessionGroups {
   /** Sessions whose agents wait for a person, the one that waits longest first. */
@@ -6,6 +19,8 @@ export interface SessionGroups {
   readonly working: readonly SessionActivity[];
   /** All other sessions, most recently changed first. */
   readonly recent: readonly SessionActivity[];
+  /** `working`, then `recent`, by repository. The repository of the newest session is first, so that no turn moves a whole group. */
+  readonly byRepository: readonly RepositoryGroup[];
   /** Archived sessions, most recently changed first. */
   readonly archived: readonly SessionActivity[];
 }
@@ -15,16 +30,56 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
   const shown = entries.filter(({ session }) => !session.archived);
   const isWaiting = ({ pendingCount }: SessionActivity) => pendingCount > 0;
   const isWorking = (entry: SessionActivity) => !isWaiting(entry) && entry.activeTurn !== null;
+  const working = shown.filter(isWorking).sort((one, other) => startedAt(other) - startedAt(one) || byId(one, other));
+  const recent = shown.filter((entry) => !isWaiting(entry) && !isWorking(entry)).sort(byChange);
+  const listed = Map.groupBy([...working, ...recent], keyOf);
+  const newestFirst = shown.toSorted((one, other) => descending(one.session.createdAt, other.session.createdAt) || byId(one, other));
   return {
-    needsYou: shown.filter(isWaiting).sort((one, other) => askedAt(one) - askedAt(other)),
-    working: shown.filter(isWorking).sort((one, other) => (other.activeTurn?.startedAt ?? 0) - (one.activeTurn?.startedAt ?? 0)),
-    recent: shown.filter((entry) => !isWaiting(entry) && !isWorking(entry)).sort(byChange),
+    needsYou: shown.filter(isWaiting).sort((one, other) => askedAt(one) - askedAt(other) || byId(one, other)),
+    working,
+    recent,
+    byRepository: [...Map.groupBy(newestFirst, keyOf)].flatMap(([key, [newest]]) => {
+      const members = listed.get(key);
+      return members === undefined || newest === undefined ? [] : [{ place: placeOf(newest.session), entries: members }];
+    }),
     archived: entries.filter(({ session }) => session.archived).sort(byChange),
   };
 }
 
+/** Returns the repository of a session, or the folder of the editor that has opened it; null if it has neither. Pure. */
+export function placeOf({ source, repository, cwd }: Session): SessionPlace | null {
+  if (source !== undefined) return { key: source.repositoryId, name: source.name, isFolder: source.kind === "folder" };
+  if (repository !== undefined) {
+    const name = `${repository.owner}/${repository.name}`;
+    return { key: `github:${name.toLowerCase()}`, name, isFolder: false };
+  }
+  return cwd === undefined ? null : { key: `folder:${cwd}`, name: cwd.split(/[/\\]/).findLast(Boolean) ?? cwd, isFolder: true };
+}
+
+/** Whether a session has come to rest after the person has last seen it. Pure. @param seenAt Unix milliseconds */
+export function isUnread({ session, activeTurn }: SessionActivity, seenAt: number): boolean {
+  return activeTurn === null && !session.archived && session.lastSeq > 0 && Date.parse(session.updatedAt) > seenAt;
+}
+
+function keyOf({ session }: SessionActivity): string {
+  return placeOf(session)?.key ?? "";
+}
+
 function byChange(one: SessionActivity, other: SessionActivity): number {
-  return one.session.updatedAt < other.session.updatedAt ? 1 : -1;
+  return descending(one.session.updatedAt, other.session.updatedAt) || byId(one, other);
+}
+
+/** Breaks ties as the gateway does, so that the order does not depend on the arrival of the sessions. */
+function byId(one: SessionActivity, other: SessionActivity): number {
+  return descending(one.session.id, other.session.id);
+}
+
+function descending(one: string, other: string): number {
+  return Number(one < other) - Number(one > other);
+}
+
+function startedAt({ activeTurn }: SessionActivity): number {
+  return activeTurn?.startedAt ?? 0;
 }
 
 function askedAt({ pendingRequests }: SessionActivity): number {

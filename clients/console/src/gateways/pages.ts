@@ -4,6 +4,7 @@ export const gateways = page({
   paths: ["settings/gateways"],
   title: "Gateways",
   permission: "operator",
-  position: 260,
+  group: "Operations",
+  position: 550,
   load: async () => (await import("./gateways-page.tsx")).GatewaysPage,
 });

@@ -16,14 +16,17 @@ import { open } from "../page/router.ts";
 import { DecisionCard } from "../requests/decision-card.tsx";
 import { WaitingCard } from "../requests/waiting-card.tsx";
 import { SessionList } from "../shell/session-list.tsx";
-import { Brand, ConnectionLine, SearchField } from "../shell/sidebar.tsx";
+import { Brand, ConnectionState, PageLinks, SearchField, SettingsLink } from "../shell/sidebar.tsx";
 import { text } from "../texts/en.ts";
+import { navigationText } from "../texts/navigation.ts";
+import { ChipSelect } from "../ui/chip-select.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Later, later } from "../ui/later.tsx";
 import { McpChoice } from "./mcp-choice.tsx";
 import { SandboxNotice } from "./sandbox-notice.tsx";
 import { startTask } from "./start-task.ts";
-import { TaskSettings, TaskSettingsButton, taskSettings } from "./task-settings.tsx";
+import { taskSettings } from "./task-choices.ts";
+import { TaskSettings, TaskSettingsControls } from "./task-settings.tsx";
 
 /** Name of the draft of a new task. */
 const DRAFT = "new";
@@ -31,6 +34,7 @@ const DRAFT = "new";
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 const loadSources = () => import("../repositories/source-bar.tsx");
 const SourceBar = later(async () => (await loadSources()).SourceBar, true);
+const WorkplaceNote = later(async () => (await loadSources()).WorkplaceNote, true);
 
 /** What needs the person, and the field for a new task. On a phone it is also the list of sessions. */
 export function Home(): JSX.Element {
@@ -41,7 +45,13 @@ export function Home(): JSX.Element {
   return (
     <div class="home">
       <div class="phone-only">
-        <Brand />
+        <Brand>
+          <ConnectionState />
+        </Brand>
+        <nav class="pages" aria-label={navigationText.pages}>
+          <PageLinks />
+          <SettingsLink />
+        </nav>
       </div>
       <div class={`home-content ${isNew ? "first-visit" : ""}`}>
         {waiting > 0 && (
@@ -61,7 +71,6 @@ export function Home(): JSX.Element {
         <div class="phone-only home-list">
           {!isNew && <SearchField search={search} onSearch={setSearch} />}
           <SessionList search={search} hasNeedsYou={false} />
-          <ConnectionLine />
         </div>
         <div class="new-task">
           <h1>{text.whatShouldBeDone}</h1>
@@ -83,7 +92,7 @@ function NewTask(): JSX.Element {
     if (agents.value === null) await connected().then(loadAgents);
     const source = await (await loadSources()).sourceOfTask(prompt);
     const agent = chosenAgent();
-    const settings = agent && taskSettings.value.get(agent.agentType)?.values;
+    const settings = agent && taskSettings.all.value.get(agent.agentType);
     const taskOptions = {
       ...(agent === undefined ? {} : { agentType: agent.agentType }),
       ...(settings === undefined ? {} : { settings }),
@@ -109,33 +118,33 @@ function NewTask(): JSX.Element {
   };
   return (
     <>
-      <div class="source-bar">
-        <SourceBar draft={DRAFT} onIssue={fill} />
+      <div class="task-card">
+        <div class="source-bar">
+          <SourceBar draft={DRAFT} onIssue={fill} />
+        </div>
+        <Composer draft={DRAFT} placeholder={text.describeTask} onSend={start} autoFocus>
+          {chosen !== undefined && (
+            <ChipSelect
+              label={text.agent}
+              title={chosen.description}
+              value={chosen.agentType}
+              choices={known.map(({ agentType, title }) => [agentType, title])}
+              onChange={(agent) => prefer({ agent })}
+            >
+              <span class="soft label">{text.agent}</span>
+              <span class="cut">{chosen.title}</span>
+            </ChipSelect>
+          )}
+          {chosen !== undefined && <TaskSettingsControls key={chosen.agentType} agent={chosen} />}
+          {project !== null && (
+            <button type="button" class="agent-choice cut" title={text.leaveProject(project.name)} onClick={leaveProject}>
+              {project.name} <Icon name="close" size={12} />
+            </button>
+          )}
+          <McpChoice agent={chosen} onClick={() => setChoosingMcp(true)} />
+        </Composer>
       </div>
-      <Composer draft={DRAFT} placeholder={text.describeTask} onSend={start} autoFocus>
-        {known.length > 0 && (
-          <select
-            class="agent-choice"
-            aria-label={text.agent}
-            title={chosen?.description}
-            value={chosen?.agentType}
-            onChange={({ currentTarget }) => prefer({ agent: currentTarget.value })}
-          >
-            {known.map(({ agentType, title }) => (
-              <option key={agentType} value={agentType}>
-                {title}
-              </option>
-            ))}
-          </select>
-        )}
-        {chosen !== undefined && <TaskSettingsButton agent={chosen} />}
-        {project !== null && (
-          <button type="button" class="agent-choice cut" title={text.leaveProject(project.name)} onClick={leaveProject}>
-            {project.name} <Icon name="close" size={12} />
-          </button>
-        )}
-        <McpChoice agent={chosen} onClick={() => setChoosingMcp(true)} />
-      </Composer>
+      <WorkplaceNote isSandboxed={chosen?.sandbox?.state === "active"} />
       {chosen !== undefined && <TaskSettings agent={chosen} />}
       {chosen?.sandbox?.cause !== undefined && <SandboxNotice agent={chosen} />}
       {isChoosingMcp && chosen !== undefined && (

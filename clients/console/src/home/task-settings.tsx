@@ -4,35 +4,38 @@ import type { Agent } from "#sdk";
 import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Later } from "../ui/later.tsx";
-import type { ChosenSettings } from "./task-settings-dialog.tsx";
+import { mainSettings, summaryOfOthers } from "./main-settings.ts";
+import { SettingChip } from "./setting-chip.tsx";
+import { offers, taskSettings } from "./task-choices.ts";
 
 const loadDialog = async () => (await import("./task-settings-dialog.tsx")).TaskSettingsDialog;
 
-/** Settings of the next new tasks, by agent type. */
-export const taskSettings = signal<ReadonlyMap<string, ChosenSettings | undefined>>(new Map());
 const isChoosing = signal(false);
 
-/** Shows the settings that are chosen for a new task, and opens their dialog. */
-export function TaskSettingsButton({ agent }: { agent: Agent }): JSX.Element {
-  const summary = taskSettings.value.get(agent.agentType)?.summary ?? "";
+/** Model and mode of a new task, and a button that shows its other options and opens their dialog. */
+export function TaskSettingsControls({ agent }: { agent: Agent }): JSX.Element {
+  const { agentType } = agent;
+  const offer = offers.all.value.get(agentType);
+  const [model, mode] = mainSettings(agent, offer);
+  const summary = summaryOfOthers(taskSettings.all.value.get(agentType), offer, [model, mode]);
   const openDialog = () => {
     isChoosing.value = true;
   };
   return (
-    <button type="button" class={summary === "" ? "icon-button" : "agent-choice cut"} title={text.taskSettings} onClick={openDialog}>
-      {summary === "" ? <Icon name="options" size={18} /> : summary}
-    </button>
+    <>
+      <SettingChip agentType={agentType} setting={model} isListed={agent.models !== undefined} />
+      <SettingChip agentType={agentType} setting={mode} isListed={false} />
+      <button type="button" class={summary === "" ? "icon-button" : "agent-choice cut"} title={text.taskSettings} onClick={openDialog}>
+        {summary === "" ? <Icon name="options" size={18} /> : summary}
+      </button>
+    </>
   );
 }
 
-/** The dialog of `TaskSettingsButton`. It has a form, so it must be outside of the composer. */
+/** The dialog of `TaskSettingsControls`. It has a form, so it must be outside of the composer. */
 export function TaskSettings({ agent }: { agent: Agent }): JSX.Element | null {
-  const onChoose = (chosen: ChosenSettings | undefined) => {
-    taskSettings.value = new Map(taskSettings.value).set(agent.agentType, chosen);
-  };
   const onClose = () => {
     isChoosing.value = false;
   };
-  const values = taskSettings.value.get(agent.agentType)?.values;
-  return isChoosing.value ? <Later load={loadDialog} properties={{ agent, values, onChoose, onClose }} /> : null;
+  return isChoosing.value ? <Later load={loadDialog} properties={{ agent, onClose }} isQuiet /> : null;
 }

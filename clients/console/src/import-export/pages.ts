@@ -4,6 +4,7 @@ export const importExport = page({
   paths: ["settings/export"],
   title: "Export and import",
   permission: "session:read",
-  position: 230,
+  group: "Operations",
+  position: 530,
   load: async () => (await import("./import-export-page.tsx")).ImportExportPage,
 });

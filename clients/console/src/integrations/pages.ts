@@ -4,6 +4,7 @@ export const integrations = page({
   paths: ["settings/integrations"],
   title: "Integrations",
   permission: "config:read",
-  position: 200,
+  group: "Connections",
+  position: 410,
   load: async () => (await import("./integrations-page.tsx")).IntegrationsPage,
 });

@@ -4,6 +4,7 @@ export const jobs = page({
   paths: ["settings/jobs"],
   title: "Jobs",
   permission: "automation:read",
-  position: 210,
+  group: "Operations",
+  position: 510,
   load: async () => (await import("./jobs-page.tsx")).JobsPage,
 });

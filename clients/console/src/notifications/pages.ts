@@ -10,6 +10,7 @@ export const notifications = page({
   paths: ["settings/notifications"],
   title: "Notifications",
   permission: "config:read",
-  position: 100,
+  group: "Personal",
+  position: 110,
   load: async () => (await import("./notifications-page.tsx")).NotificationsPage,
 });

@@ -3,11 +3,11 @@ import { useEffect } from "preact/hooks";
 import type { Readiness } from "#sdk";
 import { groups } from "../gateway/sessions.ts";
 import { ROOT } from "../page/root.ts";
+import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { text } from "../texts/en.ts";
 import { duration, number } from "../texts/format.ts";
 import { operationsText } from "../texts/operations.ts";
 import { Link } from "../ui/link.tsx";
-import { PageHeader } from "../ui/page-header.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { Chart } from "./chart.tsx";
 import { answerTime, courseOf, eventRate, periodOf } from "./metrics.ts";
@@ -24,69 +24,64 @@ export function OperationsPage(): JSX.Element {
   const whole = (count: number) => number(Math.round(count));
   const failed = groups.value.recent.filter(({ failure, session }) => failure !== undefined || session.status === "error");
   return (
-    <div class="plain-page">
-      <PageHeader title={text.operations}>
+    <SettingsFrame>
+      <div class="operations">
         <p>{state()}</p>
-      </PageHeader>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus */}
-      <div class="scroller" tabIndex={0}>
-        <div class="column operations">
+        <section>
+          <h2>
+            {operationsText.load} <span class="soft">{operationsText.lastMinutes(Math.round((period.to - period.from) / 60_000))}</span>
+          </h2>
+          {metricsProblem.value !== null && <p class="bad">{metricsProblem}</p>}
+          {(metricsProblem.value === null || value.length > 0) && (
+            <div class="charts">
+              <Chart
+                name={operationsText.connections}
+                course={courseOf(value, ({ connections }) => connections)}
+                period={period}
+                format={whole}
+              />
+              <Chart
+                name={operationsText.runningTurns}
+                course={courseOf(value, ({ runningTurns }) => runningTurns)}
+                period={period}
+                format={whole}
+              />
+              <Chart name={operationsText.eventsPerSecond} course={eventRate(value)} period={period} format={whole} />
+              <Chart name={operationsText.timeToAnswer} course={answerTime(value)} period={period} format={duration} />
+            </div>
+          )}
+        </section>
+        <section>
+          <h2>{operationsText.dependencies}</h2>
+          <div class="card rows">
+            {readinessProblem.value !== null && <p class="bad padded">{readinessProblem}</p>}
+            {readiness.value === null && readinessProblem.value === null && <Skeleton lines={2} />}
+            {readiness.value?.checks.map((check) => (
+              <Check key={check.name} check={check} />
+            ))}
+          </div>
+        </section>
+        {failed.length > 0 && (
           <section>
-            <h2>
-              {operationsText.load} <span class="soft">{operationsText.lastMinutes(Math.round((period.to - period.from) / 60_000))}</span>
-            </h2>
-            {metricsProblem.value !== null && <p class="bad">{metricsProblem}</p>}
-            {(metricsProblem.value === null || value.length > 0) && (
-              <div class="charts">
-                <Chart
-                  name={operationsText.connections}
-                  course={courseOf(value, ({ connections }) => connections)}
-                  period={period}
-                  format={whole}
-                />
-                <Chart
-                  name={operationsText.runningTurns}
-                  course={courseOf(value, ({ runningTurns }) => runningTurns)}
-                  period={period}
-                  format={whole}
-                />
-                <Chart name={operationsText.eventsPerSecond} course={eventRate(value)} period={period} format={whole} />
-                <Chart name={operationsText.timeToAnswer} course={answerTime(value)} period={period} format={duration} />
-              </div>
-            )}
-          </section>
-          <section>
-            <h2>{operationsText.dependencies}</h2>
+            <h2>{operationsText.sessionsInError}</h2>
             <div class="card rows">
-              {readinessProblem.value !== null && <p class="bad padded">{readinessProblem}</p>}
-              {readiness.value === null && readinessProblem.value === null && <Skeleton lines={2} />}
-              {readiness.value?.checks.map((check) => (
-                <Check key={check.name} check={check} />
+              {failed.map(({ session, failure }) => (
+                <div key={session.id} class="setting">
+                  <div class="cut">
+                    <Link to={{ page: "conversation", sessionId: session.id }}>{session.name}</Link>
+                    {failure !== undefined && <p class="soft cut">{failure.message}</p>}
+                  </div>
+                  {failure !== undefined && <code>{failure.code}</code>}
+                </div>
               ))}
             </div>
           </section>
-          {failed.length > 0 && (
-            <section>
-              <h2>{operationsText.sessionsInError}</h2>
-              <div class="card rows">
-                {failed.map(({ session, failure }) => (
-                  <div key={session.id} class="setting">
-                    <div class="cut">
-                      <Link to={{ page: "conversation", sessionId: session.id }}>{session.name}</Link>
-                      {failure !== undefined && <p class="soft cut">{failure.message}</p>}
-                    </div>
-                    {failure !== undefined && <code>{failure.code}</code>}
-                  </div>
-                ))}
-              </div>
-            </section>
-          )}
-          <p class="soft">
-            {operationsText.metricsForOthers} <a href={METRICS_PAGE}>{operationsText.documentation}</a>
-          </p>
-        </div>
+        )}
+        <p class="soft">
+          {operationsText.metricsForOthers} <a href={METRICS_PAGE}>{operationsText.documentation}</a>
+        </p>
       </div>
-    </div>
+    </SettingsFrame>
   );
 }
 

@@ -4,6 +4,8 @@ export const operations = page({
   paths: ["operations"],
   title: "Operations",
   icon: "gauge",
-  position: 30,
+  group: "Operations",
+  titleInGroup: "Load and health",
+  position: 500,
   load: async () => (await import("./operations-page.tsx")).OperationsPage,
 });

@@ -39,8 +39,6 @@ export function open(target: Route, replace = false, step = false): void {
 export interface MenuPage extends Page {
   readonly title: string;
   readonly to: Route;
-  /** Whether it is a tab of the settings. */
-  readonly isTab: boolean;
 }
 
 /** Returns the pages that menus can list, in their order. */
@@ -48,7 +46,7 @@ export function menuPages(): MenuPage[] {
   const listed = Object.entries(pages).flatMap(([name, page]) => {
     const [path = ""] = page.paths;
     if (page.title === undefined || /[:*]/.test(path)) return [];
-    return [{ ...page, title: page.title, to: { page: name } as Route, isTab: path.startsWith("settings") }];
+    return [{ ...page, title: page.title, to: { page: name } as Route }];
   });
   return listed.sort(({ position: one = Number.MAX_VALUE }, { position: other = Number.MAX_VALUE }) => one - other);
 }

@@ -4,6 +4,7 @@ export const projects = page({
   paths: ["settings/projects"],
   title: "Projects",
   permission: "project:read",
-  position: 110,
+  group: "Team",
+  position: 320,
   load: async () => (await import("./projects-page.tsx")).ProjectsPage,
 });

@@ -4,6 +4,7 @@ export const repositories = page({
   paths: ["settings/repositories"],
   title: "Repositories",
   permission: "session:read",
-  position: 115,
+  group: "Connections",
+  position: 400,
   load: async () => (await import("./repositories-page.tsx")).RepositoriesPage,
 });

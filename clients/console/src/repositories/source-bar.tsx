@@ -1,3 +1,6 @@
+import Folder from "lucide/dist/esm/icons/folder.mjs";
+import GitBranch from "lucide/dist/esm/icons/git-branch.mjs";
+import ShieldCheck from "lucide/dist/esm/icons/shield-check.mjs";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Repository } from "#sdk";
@@ -6,6 +9,8 @@ import { chosenRepository, hasGithub, repositoryName } from "../gateway/reposito
 import { rest } from "../gateway/rest.ts";
 import { messageOf } from "../page/drafts.ts";
 import { repositoriesText as text } from "../texts/repositories.ts";
+import { ChipSelect } from "../ui/chip-select.tsx";
+import { Drawing, Icon } from "../ui/icon.tsx";
 import { later } from "../ui/later.tsx";
 import { all, PAGE } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
@@ -41,6 +46,8 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
   const atGithub = chosenRepository.value;
   // Without a mirror, creating the session waits for the repository's server.
   const isWaiting = repository !== undefined && repository.state !== "ready" && messageOf(draft).sending.value !== null;
+  const none = atGithub === null ? text.noRepository : (text.kinds["github"] ?? "");
+  const mayAdd = may("integration:manage");
   const close = () => setDialog(null);
   const added = ({ id }: Repository) => {
     chooseRepository(id);
@@ -49,20 +56,23 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
   return (
     <>
       {repositories.length > 0 && (
-        <select
-          class="agent-choice"
-          aria-label={text.repository}
+        <ChipSelect
+          label={text.repository}
           title={repository?.location}
           value={repository?.id ?? ""}
-          onChange={({ currentTarget }) => chooseRepository(currentTarget.value || null)}
+          choices={[
+            ["", none],
+            ...repositories.map(
+              ({ id, name, location }) =>
+                [id, repositories.some((other) => other.name === name && other.id !== id) ? location : name] as const,
+            ),
+          ]}
+          onChange={(id) => chooseRepository(id || null)}
         >
-          <option value="">{atGithub === null ? text.noRepository : text.kinds["github"]}</option>
-          {repositories.map(({ id, name, location }) => (
-            <option key={id} value={id}>
-              {repositories.some((other) => other.name === name && other.id !== id) ? location : name}
-            </option>
-          ))}
-        </select>
+          {repository === undefined || repository.kind === "folder" ? <Drawing node={Folder} size={15} /> : <Icon name="fetch" size={15} />}
+          {repository === undefined ? none : <strong class="cut">{repository.name}</strong>}
+          {repository !== undefined && <span class="soft cut label">{repository.location}</span>}
+        </ChipSelect>
       )}
       {repository !== undefined && <Details key={repository.id} repository={repository} />}
       {repository === undefined && hasGithub.value && (
@@ -70,11 +80,13 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
           {atGithub !== null ? repositoryName(atGithub) : repositories.length > 0 ? text.fromGithub : text.noRepository}
         </button>
       )}
-      {offered.value !== null && repository === undefined && atGithub === null && may("integration:manage") && (
+      {offered.value !== null && repository === undefined && atGithub === null && mayAdd && (
         <button type="button" class="quiet" onClick={() => setDialog("registration")}>
+          <Icon name="plus" size={14} />
           {text.addRepository}
         </button>
       )}
+      {offered.value?.length === 0 && !hasGithub.value && !mayAdd && <span class="soft">{text.noRepository}</span>}
       {isWaiting && (
         <p class="soft" role="status">
           {text.startingTask}
@@ -91,6 +103,18 @@ export function SourceBar({ draft, onIssue }: SourceBarProps): JSX.Element {
   );
 }
 
+/** Says where the agent of a task on the chosen repository works. */
+export function WorkplaceNote({ isSandboxed }: { isSandboxed: boolean }): JSX.Element | null {
+  const repository = chosen.value;
+  if (repository === undefined) return null;
+  return (
+    <p class="soft workplace">
+      <Drawing node={isSandboxed ? ShieldCheck : GitBranch} size={15} />
+      {text.workplace(isSandboxed, repository.kind === "folder")}
+    </p>
+  );
+}
+
 function Details({ repository }: { repository: Repository }): JSX.Element {
   const { id: repositoryId, state, defaultBranch, setupCommand } = repository;
   const { ref, includeUncommitted } = choice.value;
@@ -104,19 +128,15 @@ function Details({ repository }: { repository: Repository }): JSX.Element {
   ]);
   return (
     <>
-      <select
-        class="agent-choice"
-        aria-label={text.branch}
+      <ChipSelect
+        label={text.branch}
         value={ref ?? ""}
-        onChange={({ currentTarget }) => choose({ ref: currentTarget.value || undefined })}
+        choices={[["", defaultBranch ?? text.defaultBranch], ...[...names].sort().map((name) => [name, name] as const)]}
+        onChange={(name) => choose({ ref: name || undefined })}
       >
-        <option value="">{defaultBranch ?? text.defaultBranch}</option>
-        {[...names].sort().map((name) => (
-          <option key={name} value={name}>
-            {name}
-          </option>
-        ))}
-      </select>
+        <Drawing node={GitBranch} size={15} />
+        <span class="cut">{ref ?? defaultBranch ?? text.defaultBranch}</span>
+      </ChipSelect>
       {uncommittedFiles.value > 0 && (
         <label class="check">
           <input
@@ -129,7 +149,7 @@ function Details({ repository }: { repository: Repository }): JSX.Element {
       )}
       {setupCommand !== undefined && (
         <span class="soft cut setup" title={setupCommand}>
-          {text.setup} <code>{setupCommand}</code>
+          <Icon name="tool" size={14} /> {text.setup} <code>{setupCommand}</code>
         </span>
       )}
       <MirrorState repository={repository} />

@@ -20,7 +20,7 @@ interface Choice {
   readonly includeUncommitted: boolean;
 }
 
-/** The choice for the next new task. Its repository and its checkbox are remembered in this browser. */
+/** The choice for the next new task. It is remembered in this browser. */
 export const choice = signal<Choice>(remembered());
 /** The registered repositories; null until they are loaded. The chosen one has `uncommittedFiles`. */
 export const offered = signal<readonly Repository[] | null>(null);
@@ -43,7 +43,7 @@ let named: string | null = null;
 export function choose(changes: Partial<Choice>): void {
   choice.value = { ...choice.value, ...changes };
   try {
-    localStorage.setItem(KEY, JSON.stringify({ ...choice.value, ref: undefined }));
+    localStorage.setItem(KEY, JSON.stringify(choice.value));
   } catch {
     // Without storage the choice lasts until the page is closed.
   }
@@ -109,8 +109,12 @@ function takeFromAddress(): void {
 
 function remembered(): Choice {
   try {
-    const { repositoryId, includeUncommitted } = Object(JSON.parse(localStorage.getItem(KEY) ?? "{}")) as Partial<Choice>;
-    return { repositoryId: typeof repositoryId === "string" ? repositoryId : null, includeUncommitted: includeUncommitted !== false };
+    const { repositoryId, ref, includeUncommitted } = Object(JSON.parse(localStorage.getItem(KEY) ?? "{}")) as Partial<Choice>;
+    return {
+      repositoryId: typeof repositoryId === "string" ? repositoryId : null,
+      ref: typeof ref === "string" ? ref : undefined,
+      includeUncommitted: includeUncommitted !== false,
+    };
   } catch {
     return { repositoryId: null, includeUncommitted: true };
   }

@@ -4,6 +4,8 @@ export const settings = page({
   paths: ["settings"],
   title: "Settings",
   icon: "settings",
-  position: 40,
+  group: "Personal",
+  titleInGroup: "General",
+  position: 100,
   load: async () => (await import("./settings-page.tsx")).SettingsPage,
 });

@@ -110,7 +110,7 @@ function useEntries(search: string, onShortcuts: () => void): Omit<FoundSessions
   const others = useSearch(requestOf({ q: search }, 3 * MAX_PER_KIND));
   const isEmpty = search.trim() === "";
   const maySee = useMaySee();
-  // Pages without a link in the sidebar are listed only for a search.
+  // Pages without an icon are listed only for a search.
   const pages = menuPages().filter((page) => maySee(page) && (page.icon !== undefined || !isEmpty));
   const matching = commands(pages, onShortcuts).filter(({ name }) => containsWords(name, search));
   const opening = sessions.slice(0, MAX_PER_KIND).map(
@@ -146,7 +146,7 @@ function resultEntries(hits: readonly SearchHit[], search: string): Entry[] {
 function commands(pages: readonly MenuPage[], onShortcuts: () => void): (Entry & { name: string })[] {
   return [
     { key: "new", icon: "plus", name: text.newTask, run: () => open({ page: "home" }) },
-    ...pages.map(({ to, title, isTab, icon = isTab ? "settings" : "file" }) => ({
+    ...pages.map(({ to, title, group, icon = group === undefined ? "file" : "settings" }) => ({
       key: `page ${to.page}`,
       icon,
       name: title,

@@ -1,23 +1,24 @@
+import Folder from "lucide/dist/esm/icons/folder.mjs";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { SessionActivity } from "#sdk";
-import { Counts } from "../content/counts.tsx";
-import { agentTitle } from "../gateway/agents.ts";
+import type { RepositoryGroup } from "../gateway/session-groups.ts";
 import type { SessionPages } from "../gateway/session-pages.ts";
 import { addSessions, archived, groups, isFull, older, sessions } from "../gateway/sessions.ts";
-import { now } from "../page/clock.ts";
-import { route } from "../page/router.ts";
+import { unreadSessions } from "../gateway/unread-sessions.ts";
 import { text } from "../texts/en.ts";
-import { ago } from "../texts/format.ts";
+import { navigationText } from "../texts/navigation.ts";
+import { Drawing, Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
-import { memo } from "../ui/memo.ts";
-import { Dot, Skeleton } from "../ui/status.tsx";
+import { Skeleton } from "../ui/status.tsx";
+import { currentSessionId, folded, foldKeyOf, isFolded, shownEntries } from "./folded-groups.ts";
+import { SessionRow } from "./session-row.tsx";
 import { useFoundSessions } from "./use-found-sessions.ts";
 
-/** All sessions: those that wait for a person, those that work, and the others. @param search words that the names must contain */
+/** All sessions: those that wait for a person, and the others by repository. @param search words that the names must contain */
 export function SessionList({ search, hasNeedsYou }: { search: string; hasNeedsYou: boolean }): JSX.Element {
   if (sessions.value === null) return <Skeleton lines={6} />;
-  const { needsYou, working, recent } = groups.value;
+  const { needsYou, byRepository } = groups.value;
   if (search.trim() !== "") {
     return (
       <>
@@ -31,8 +32,9 @@ export function SessionList({ search, hasNeedsYou }: { search: string; hasNeedsY
   return (
     <>
       {hasNeedsYou && <Group title={text.needsYou} entries={needsYou} isCall />}
-      <Group title={text.workingGroup} entries={working} />
-      <Group title={text.recent} entries={recent} />
+      {byRepository.map((group) => (
+        <Repository key={foldKeyOf(group)} group={group} />
+      ))}
       {isFull.value && <More pages={older} label={text.showOlder} />}
       <Archived />
     </>
@@ -61,50 +63,58 @@ function Group({
   isCall?: boolean;
 }): JSX.Element | null {
   if (entries.length === 0) return null;
-  const { value } = route;
-  const current = "sessionId" in value ? value.sessionId : null;
   return (
     <section class={`group ${isCall ? "needs-you" : ""}`}>
       <header>
         <h2>{title}</h2>
         <span>{entries.length}</span>
       </header>
-      <ul>
-        {entries.map((entry) => (
-          <Row key={entry.session.id} entry={entry} isCurrent={entry.session.id === current} />
-        ))}
-      </ul>
+      <Rows entries={entries} hasPlaces />
     </section>
   );
 }
 
-const Row = memo(({ entry, isCurrent }: { entry: SessionActivity; isCurrent: boolean }) => {
-  const { session, pendingRequests, pendingCount, activeTurn, failure } = entry;
-  const [state, word] =
-    pendingCount > 0
-      ? (["needs-you", text.waitsForYou] as const)
-      : activeTurn !== null
-        ? (["working", text.working] as const)
-        : failure !== undefined
-          ? (["failed", text.failed] as const)
-          : (["idle", session.archived ? text.archived : ""] as const);
+/** The sessions of a repository, which the person can fold. */
+function Repository({ group }: { group: RepositoryGroup }): JSX.Element {
+  const { place, entries } = group;
+  const isOpen = !isFolded(group);
+  const name = place?.name ?? (groups.value.byRepository.length > 1 ? navigationText.otherSessions : text.recent);
+  const hidesUnread = !isOpen && entries.some(({ session }) => unreadSessions.value.has(session.id));
   return (
-    <li>
-      <Link to={{ page: "conversation", sessionId: session.id }} class="row" aria-current={isCurrent ? "page" : undefined}>
-        <Dot state={state} />
-        <span class="cut name" dir="auto">
-          {session.name}
-        </span>
-        <time>{ago(pendingRequests[0]?.ts ?? Date.parse(session.updatedAt), now.value)}</time>
-        <span class="cut soft agent">
-          {agentTitle(session.agentType)}
-          {word !== "" && <span class={state === "failed" ? "bad" : session.archived ? "" : "unseen"}> · {word}</span>}
-          {session.changes !== undefined && <Counts added={session.changes.additions} removed={session.changes.deletions} />}
-        </span>
-      </Link>
-    </li>
+    <section class="group">
+      <h2>
+        <button type="button" aria-expanded={isOpen} title={name} onClick={() => folded.set(foldKeyOf(group), isOpen || undefined)}>
+          {place?.isFolder ? <Drawing node={Folder} size={14} /> : <Icon name={place === null ? "message" : "fetch"} size={14} />}
+          <span class="cut" dir="auto">
+            {name}
+          </span>
+          <span class="fold">
+            <Icon name="open" size={12} />
+          </span>
+          {hidesUnread && <span class="dot unread" role="img" aria-label={navigationText.unread} />}
+          <span> {entries.length}</span>
+        </button>
+      </h2>
+      <Rows entries={shownEntries(group)} hasPlaces={false} />
+    </section>
   );
-});
+}
+
+function Rows({ entries, hasPlaces }: { entries: readonly SessionActivity[]; hasPlaces: boolean }): JSX.Element {
+  return (
+    <ul>
+      {entries.map((entry) => (
+        <SessionRow
+          key={entry.session.id}
+          entry={entry}
+          isCurrent={entry.session.id === currentSessionId.value}
+          isUnread={unreadSessions.value.has(entry.session.id)}
+          hasPlace={hasPlaces}
+        />
+      ))}
+    </ul>
+  );
+}
 
 /** Archived sessions, once somebody wants to see them, or if there are no others. */
 function Archived(): JSX.Element | null {

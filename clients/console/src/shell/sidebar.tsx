@@ -1,25 +1,27 @@
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import { connection, identity, may } from "../gateway/client.ts";
 import { unread } from "../gateway/inbox.ts";
 import { focusComposer } from "../page/drafts.ts";
-import { menuPages, open } from "../page/router.ts";
+import { menuPages, open, pages, route } from "../page/router.ts";
 import { text } from "../texts/en.ts";
+import { navigationText } from "../texts/navigation.ts";
 import { Icon, Logo } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { SessionList } from "./session-list.tsx";
 
-/** Name of the product, with the way to a new task. */
-export function Brand(): JSX.Element {
+/** Highest number of unread notifications that is written out. */
+const MAX_COUNT = 99;
+
+/** Name of the product, as a link to the start page. */
+export function Brand({ children }: { children?: ComponentChildren }): JSX.Element {
   return (
     <header class="brand">
       <Link to={{ page: "home" }} class="name">
         <Logo />
         Diminuendo
       </Link>
-      <button type="button" class="icon-button" aria-label={text.newTask} title={text.newTask} onClick={beginTask}>
-        <Icon name="plus" size={18} />
-      </button>
+      {children}
     </header>
   );
 }
@@ -37,10 +39,28 @@ export function Sidebar(): JSX.Element {
     <aside class="sidebar" aria-label={text.sessions}>
       <Brand />
       <SearchField search={search} onSearch={setSearch} />
+      <nav class="pages" aria-label={navigationText.pages}>
+        <Link to={{ page: "home" }} aria-current={currentIf(route.value.page === "home")} onOpen={focusComposer}>
+          <Icon name="plus" />
+          {text.newTask}
+        </Link>
+        <PageLinks />
+      </nav>
       <nav class="sessions" aria-label={text.sessions}>
         <SessionList search={search} hasNeedsYou />
       </nav>
-      <ConnectionLine />
+      <footer class="pages">
+        {may("session:read") && (
+          <Link to={{ page: "agents" }} aria-current={currentIf(route.value.page === "agents")}>
+            <Icon name="agent" />
+            {navigationText.agentsAndModels}
+          </Link>
+        )}
+        <div>
+          <SettingsLink />
+          <ConnectionState />
+        </div>
+      </footer>
     </aside>
   );
 }
@@ -67,30 +87,52 @@ export function SearchField({ search, onSearch }: { search: string; onSearch: (s
   );
 }
 
-/** State of the connection, and the ways to the pages that are needed less often. */
-export function ConnectionLine(): JSX.Element {
-  const state = connection.value;
+/** Links to the inbox, and to the pages that have an icon. */
+export function PageLinks(): JSX.Element {
+  const [section] = pages[route.value.page]?.paths[0]?.split("/") ?? [];
   return (
-    <footer class="connection">
-      <span class={`light ${state}`} aria-hidden="true" />
-      <span class="cut" title={identity.value?.userId}>
-        {text.connection[state]}
-      </span>
-      <span class="push" />
-      <Link to={{ page: "inbox" }} class="icon-button inbox-link" aria-label={text.inboxWith(unread.value)} title={text.inbox}>
+    <>
+      <Link to={{ page: "inbox" }} aria-label={text.inboxWith(unread.value)} aria-current={currentIf(route.value.page === "inbox")}>
         <Icon name="inbox" />
-        {unread.value > 0 && <span class="count">{unread.value > 99 ? "99+" : unread}</span>}
+        {text.inbox}
+        {unread.value > 0 && <span class="count"> {unread.value > MAX_COUNT ? `${MAX_COUNT}+` : unread}</span>}
       </Link>
       {menuPages().map(
-        ({ to, title, icon, permission }) =>
+        ({ to, title, icon, permission, group, paths }) =>
           icon !== undefined &&
+          group === undefined &&
           permission !== "operator" &&
           (permission === undefined || may(permission)) && (
-            <Link key={to.page} to={to} class="icon-button" aria-label={title} title={title}>
+            <Link key={to.page} to={to} aria-current={currentIf(paths[0] === section)}>
               <Icon name={icon} />
+              {title}
             </Link>
           ),
       )}
-    </footer>
+    </>
   );
+}
+
+export function SettingsLink(): JSX.Element {
+  const { page } = route.value;
+  return (
+    <Link to={{ page: "settings" }} aria-current={currentIf(page !== "agents" && pages[page]?.group !== undefined)}>
+      <Icon name="settings" />
+      {text.settings}
+    </Link>
+  );
+}
+
+export function ConnectionState(): JSX.Element {
+  const state = connection.value;
+  return (
+    <span class="connection" title={identity.value?.userId}>
+      <span class={`light ${state}`} aria-hidden="true" />
+      {text.connection[state]}
+    </span>
+  );
+}
+
+function currentIf(isCurrent: boolean): "page" | undefined {
+  return isCurrent ? "page" : undefined;
 }

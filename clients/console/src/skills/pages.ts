@@ -4,6 +4,7 @@ export const skills = page({
   paths: ["settings/skills"],
   title: "Skills",
   permission: "skill:read",
-  position: 150,
+  group: "Agents",
+  position: 210,
   load: async () => (await import("./skills-page.tsx")).SkillsPage,
 });

@@ -4,6 +4,7 @@ export const tenants = page({
   paths: ["settings/tenants"],
   title: "Tenants",
   permission: "operator",
-  position: 250,
+  group: "Operations",
+  position: 540,
   load: async () => (await import("./tenants-page.tsx")).TenantsPage,
 });

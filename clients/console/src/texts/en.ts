@@ -21,7 +21,6 @@ export const text = {
   // Sessions and navigation
   sessions: "Sessions",
   needsYou: "Needs you",
-  workingGroup: "Working",
   recent: "Recent",
   found: "Found",
   findSession: "Find a session",

@@ -19,6 +19,10 @@ export const repositoriesText = {
   repositoriesWhy: "Each session gets its own clone and branch. Nothing that an agent does changes your folder.",
   noRepositories: "No repositories yet.",
   findRepository: "Find a repository",
+  workplace: (isSandboxed: boolean, isFolder: boolean) =>
+    isSandboxed
+      ? `The agent works in a sandbox, on its own copy and branch.${isFolder ? " Your folder stays as it is." : ""}`
+      : "The agent works on its own copy and branch.",
   addRepository: "Add a repository",
   newTaskIn: (name: string) => `New task in ${name}`,
   editRepository: (name: string) => `Edit ${name}`,

@@ -14,7 +14,6 @@ export const settingsText = {
   notificationsAreBlocked: "This browser blocks notifications of this page. Allow them in its settings.",
   notificationsNeedHttps: "This browser shows notifications only of pages that are loaded with HTTPS.",
   signedInAs: (person: string, tenant: string, role: string) => `${person} · ${tenant} · ${role}`,
-  general: "General",
   reallyRemoveDevice: (name: string) => `Remove ${name} with its settings? This cannot be undone.`,
   configuration: "Configuration",
   configurationWhy: "Settings of the tenant, which all its clients share.",

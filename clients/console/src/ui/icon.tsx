@@ -2,6 +2,7 @@ import type { IconNode } from "lucide";
 import ArrowDown from "lucide/dist/esm/icons/arrow-down.mjs";
 import ArrowLeft from "lucide/dist/esm/icons/arrow-left.mjs";
 import ArrowUp from "lucide/dist/esm/icons/arrow-up.mjs";
+import Bot from "lucide/dist/esm/icons/bot.mjs";
 import Brain from "lucide/dist/esm/icons/brain.mjs";
 import CalendarClock from "lucide/dist/esm/icons/calendar-clock.mjs";
 import Check from "lucide/dist/esm/icons/check.mjs";
@@ -30,6 +31,7 @@ import X from "lucide/dist/esm/icons/x.mjs";
 import { h, type JSX } from "preact";
 
 const ICONS = {
+  agent: Bot,
   alert: TriangleAlert,
   attach: Paperclip,
   back: ArrowLeft,

@@ -24,12 +24,7 @@ export function Menu({ label, icon, isForm = false, isLabelled = false, class: c
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
   const place = ({ currentTarget, newState }: ToggleEvent & { currentTarget: HTMLElement }) => {
-    if (newState !== "open" || button.current === null) return;
-    const { left, right, top, bottom } = button.current.getBoundingClientRect();
-    const { offsetWidth: width, offsetHeight: height, style } = currentTarget;
-    const isLeft = left + width + MARGIN <= innerWidth;
-    style.left = `${isLeft ? left : Math.max(MARGIN, right - width)}px`;
-    style.top = `${bottom + GAP + height + MARGIN <= innerHeight ? bottom + GAP : Math.max(MARGIN, top - GAP - height)}px`;
+    if (newState === "open" && button.current !== null) placeMenu(currentTarget, button.current);
   };
   const click = ({ currentTarget }: { currentTarget: HTMLElement }) => {
     if (!isForm) currentTarget.hidePopover();
@@ -54,4 +49,13 @@ export function Menu({ label, icon, isForm = false, isLabelled = false, class: c
       </div>
     </>
   );
+}
+
+/** Moves an open menu to its button. */
+export function placeMenu(menu: HTMLElement, button: HTMLElement): void {
+  const { left, right, top, bottom } = button.getBoundingClientRect();
+  const { offsetWidth: width, offsetHeight: height, style } = menu;
+  const isLeft = left + width + MARGIN <= innerWidth;
+  style.left = `${isLeft ? left : Math.max(MARGIN, right - width)}px`;
+  style.top = `${bottom + GAP + height + MARGIN <= innerHeight ? bottom + GAP : Math.max(MARGIN, top - GAP - height)}px`;
 }

@@ -5,14 +5,12 @@ import { Link } from "./link.tsx";
 
 interface PageHeaderProps {
   readonly title: string;
-  /** Links to the neighbouring pages. */
-  readonly tabs?: ComponentChildren;
   /** Line below the title. */
   readonly children?: ComponentChildren;
 }
 
 /** Header of a page without a session. */
-export function PageHeader({ title, tabs, children }: PageHeaderProps): JSX.Element {
+export function PageHeader({ title, children }: PageHeaderProps): JSX.Element {
   return (
     <header class="page-header">
       <Link to={{ page: "home" }} class="icon-button back" aria-label={text.back}>
@@ -22,7 +20,6 @@ export function PageHeader({ title, tabs, children }: PageHeaderProps): JSX.Elem
         <h1>{title}</h1>
         {children}
       </div>
-      {tabs}
     </header>
   );
 }

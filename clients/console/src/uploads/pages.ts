@@ -4,6 +4,7 @@ export const uploads = page({
   paths: ["settings/files"],
   title: "Files",
   permission: "file:read",
-  position: 160,
+  group: "Team",
+  position: 330,
   load: async () => (await import("./uploads-page.tsx")).UploadsPage,
 });

@@ -4,6 +4,7 @@ export const usage = page({
   paths: ["settings/usage"],
   title: "Usage",
   permission: "billing:read",
-  position: 190,
+  group: "Team",
+  position: 340,
   load: async () => (await import("./usage-page.tsx")).UsagePage,
 });

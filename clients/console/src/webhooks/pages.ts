@@ -4,6 +4,7 @@ export const webhooks = page({
   paths: ["settings/webhooks"],
   title: "Webhooks",
   permission: "integration:manage",
-  position: 220,
+  group: "Connections",
+  position: 420,
   load: async () => (await import("./webhooks-page.tsx")).WebhooksPage,
 });

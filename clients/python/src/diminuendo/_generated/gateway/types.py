@@ -412,7 +412,8 @@ class Session(TypedDict):
     """Creation time."""
     updatedAt: Instant
     """Time of the last change to the session or of the last event in its log, whichever is later. A `session_state` with
-    `deactivating` or `inactive` does not count, so a restart of the gateway keeps the order of sessions.
+    `deactivating` or `inactive`, `sandbox.removed` and `checkpoint.created` do not count, so sessions keep their order when the gateway
+    restarts or somebody reads their changes.
     """
     lastSeq: Count
     """`seq` of the newest event of the log; 0 if the log is empty."""

@@ -1,0 +1,37 @@
+import { expect, test } from "vitest";
+import type { Agent } from "#sdk";
+import { isOffer, mainSettings, nameOfValue, type Offer, summaryOfOthers, valueIn, withValue } from "./main-settings.ts";
+
+const PROGRAM = { kind: "acp" } as Agent;
+const select = (optionId: string, category: string, ...values: string[]) =>
+  ({
+    optionId,
+    name: optionId,
+    category,
+    kind: "select",
+    value: values[0] ?? "",
+    choices: values.map((value) => ({ value, name: value.toUpperCase() })),
+  }) as const;
+
+test("the models of the catalogue are offered without asking the agent", () => {
+  const [model, mode] = mainSettings({ ...PROGRAM, model: "s", models: [{ model: "s", title: "Small" }] }, undefined);
+  expect([nameOfValue(model, model.usual), mode.choices]).toEqual(["Small", null]);
+});
+
+test("options with other IDs serve as model and mode, and a choice changes no other value", () => {
+  const offer: Offer = {
+    modes: null,
+    options: [select("llm", "model", "a", "b"), select("approval", "mode", "ask"), select("effort", "_", "low")],
+  };
+  const [model, mode] = mainSettings(PROGRAM, offer);
+  const values = withValue(withValue({ options: { effort: "low", fast: true } }, model, "b"), mode, "ask");
+  expect(values).toEqual({ options: { effort: "low", fast: true, llm: "b", approval: "ask" } });
+  expect(nameOfValue(model, valueIn(values, model))).toBe("B");
+  expect(nameOfValue(model, "retired")).toBe("retired (not offered)");
+  expect(summaryOfOthers(values, offer, [model, mode])).toBe("LOW, fast: On");
+  expect(withValue({ options: { llm: "b" } }, model, undefined)).toBeUndefined();
+});
+
+test.each([null, 1, {}, { options: [] }, { options: [], modes: {} }])("%j is not taken for an offer", (stored) => {
+  expect(isOffer(stored)).toBe(false);
+});

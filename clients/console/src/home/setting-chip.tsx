@@ -1,0 +1,79 @@
+import type { JSX } from "preact";
+import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { agentSettingsText } from "../texts/agent-settings.ts";
+import { navigationText as text } from "../texts/navigation.ts";
+import { Icon } from "../ui/icon.tsx";
+import { placeMenu } from "../ui/menu.tsx";
+import { type MainSetting, nameOfValue, valueIn, withValue } from "./main-settings.ts";
+import { loadOffer, projectDefaults, taskSettings } from "./task-choices.ts";
+
+interface SettingChipProps {
+  readonly agentType: string;
+  readonly setting: MainSetting;
+  /** Whether the catalogue lists the choices, so that the agent need not be asked. */
+  readonly isListed: boolean;
+}
+
+/** The model or the mode of a new task. The agent is asked for its choices only when the person opens them. */
+export function SettingChip({ agentType, setting, isListed }: SettingChipProps): JSX.Element | null {
+  const id = useId();
+  const button = useRef<HTMLButtonElement>(null);
+  const menu = useRef<HTMLDivElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  const [problem, setProblem] = useState<string | null>(null);
+  // Its size changes when the choices arrive.
+  useLayoutEffect(() => {
+    if (isOpen && menu.current !== null && button.current !== null) placeMenu(menu.current, button.current);
+  });
+  const { label, choices } = setting;
+  const values = taskSettings.all.value.get(agentType);
+  const chosen = valueIn(values, setting);
+  const usual = valueIn(projectDefaults(agentType), setting) ?? setting.usual;
+  if (choices?.length === 0 && chosen === undefined && !isOpen) return null;
+  const toggle = ({ newState }: ToggleEvent) => {
+    setOpen(newState === "open");
+    setProblem(null);
+    if (newState === "open" && !isListed) loadOffer(agentType).catch((error: Error) => setProblem(error.message));
+  };
+  const item = (value: string | undefined, name: string, description?: string) => {
+    const choose = () => {
+      taskSettings.set(agentType, withValue(values, setting, value));
+      menu.current?.hidePopover();
+    };
+    return (
+      <button key={value} type="button" aria-pressed={value === chosen} onClick={choose}>
+        <Icon name="check" size={14} />
+        {name} {description !== undefined && <span class="soft">{description}</span>}
+      </button>
+    );
+  };
+  return (
+    <>
+      <button ref={button} type="button" class="choice-chip" popovertarget={id}>
+        <span>
+          <span class={chosen === undefined && usual === undefined ? "soft" : "soft label"}>{label}</span>{" "}
+          <span class={chosen === undefined && usual === undefined ? "label" : "cut"}>{nameOfValue(setting, chosen ?? usual)}</span>
+        </span>
+        <Icon name="open" size={14} />
+      </button>
+      <div ref={menu} id={id} class="menu chip-menu" popover="auto" onToggle={toggle}>
+        {isOpen && (
+          <>
+            {item(undefined, agentSettingsText.byDefault(usual === undefined ? undefined : nameOfValue(setting, usual)))}
+            {choices?.map(({ value, name, description }) => item(value, name, description))}
+            {problem !== null && (
+              <p class="bad" role="alert">
+                {problem}
+              </p>
+            )}
+            {problem === null && !choices?.length && (
+              <p class="soft" role="status">
+                {choices === null ? agentSettingsText.asking : text.noChoice}
+              </p>
+            )}
+          </>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,80 @@
+import CircleX from "lucide/dist/esm/icons/circle-x.mjs";
+import GitMerge from "lucide/dist/esm/icons/git-merge.mjs";
+import GitPullRequest from "lucide/dist/esm/icons/git-pull-request.mjs";
+import GitPullRequestClosed from "lucide/dist/esm/icons/git-pull-request-closed.mjs";
+import type { JSX } from "preact";
+import type { SessionActivity, SessionPullRequest } from "#sdk";
+import { Counts } from "../content/counts.tsx";
+import { agentTitle } from "../gateway/agents.ts";
+import { placeOf } from "../gateway/session-groups.ts";
+import { now } from "../page/clock.ts";
+import { text } from "../texts/en.ts";
+import { ago } from "../texts/format.ts";
+import { navigationText } from "../texts/navigation.ts";
+import { Drawing } from "../ui/icon.tsx";
+import { Link } from "../ui/link.tsx";
+import { memo } from "../ui/memo.ts";
+import { Dot } from "../ui/status.tsx";
+
+interface SessionRowProps {
+  readonly entry: SessionActivity;
+  readonly isCurrent: boolean;
+  readonly isUnread: boolean;
+  /** Whether it names the repository, because its group does not. */
+  readonly hasPlace: boolean;
+}
+
+/** A session in the list: its state, name and age, and below them its agent, the size of its changes and its pull request. */
+export const SessionRow = memo(({ entry, isCurrent, isUnread, hasPlace }: SessionRowProps) => {
+  const { session, pendingRequests, activeTurn } = entry;
+  const [state, word] = stateOf(entry, isUnread);
+  const isWaiting = state === "needs-you";
+  return (
+    <li>
+      <Link to={{ page: "conversation", sessionId: session.id }} class="row" aria-current={isCurrent ? "page" : undefined}>
+        <Dot state={state} />
+        <span class="cut name" dir="auto" title={session.name}>
+          {session.name}
+        </span>
+        <time>{ago(pendingRequests[0]?.ts ?? activeTurn?.startedAt ?? Date.parse(session.updatedAt), now.value)}</time>
+        <span class="row-details">
+          <span class="cut">
+            {(hasPlace ? placeOf(session)?.name : undefined) ?? agentTitle(session.agentType)}
+            {word !== "" && <span class={state === "failed" ? "bad" : state === "working" ? "unseen" : ""}> · {word}</span>}
+            {isUnread && <span class="unseen"> · {navigationText.unread}</span>}
+          </span>
+          {!isWaiting && session.changes !== undefined && <Counts added={session.changes.additions} removed={session.changes.deletions} />}
+          {!isWaiting && session.pullRequest !== undefined && <PullRequestMark pullRequest={session.pullRequest} />}
+        </span>
+      </Link>
+    </li>
+  );
+});
+
+function stateOf({ session, pendingRequests, pendingCount, activeTurn, failure }: SessionActivity, isUnread: boolean) {
+  const asks = pendingRequests[0]?.type === "question_requested" ? navigationText.asksQuestion : navigationText.asksPermission;
+  if (pendingCount > 0) return ["needs-you", asks] as const;
+  if (activeTurn !== null) return ["working", text.working] as const;
+  if (failure !== undefined) return ["failed", text.failed] as const;
+  return [isUnread ? "unread" : "idle", session.archived ? text.archived : ""] as const;
+}
+
+function PullRequestMark({ pullRequest: { number, state, draft, checks } }: { pullRequest: SessionPullRequest }): JSX.Element {
+  const has = (result: string) => checks.some((check) => check.state === result);
+  const [icon, tone, note] =
+    state !== "open"
+      ? [state === "merged" ? GitMerge : GitPullRequestClosed, "", ""]
+      : has("failed")
+        ? [CircleX, "bad", navigationText.checkFailed]
+        : has("pending")
+          ? [GitPullRequest, "", navigationText.checksRun]
+          : [GitPullRequest, draft ? "" : "good", ""];
+  return (
+    <span class={`pull-request-mark ${tone}`} title={`${navigationText.pullRequest} #${number}${note && `: ${note}`}`}>
+      <Drawing node={icon} size={13} />
+      <span class="unseen">{navigationText.pullRequest} </span>
+      {state === "open" ? `#${number}` : navigationText.pullRequestStates[state]}
+      {note !== "" && <span class="unseen">, {note}</span>}
+    </span>
+  );
+}
