@@ -72,6 +72,10 @@ export const LIMITS = {
   iterationBytes: 104857600,
   /** Maximum number of files in a workspace that are checked for changes. In files. */
   workspaceFiles: 20000,
+  /** Maximum number of files and folders of a workspace or repository that a search by path covers. In files. */
+  searchedPaths: 200000,
+  /** Maximum number of results of a search by path. In matches. */
+  pathMatches: 50,
   /** Maximum total size of the file versions stored for one turn. `files_skipped` reports the files beyond it. In bytes. */
   turnVersionBytes: 2147483648,
   /** Maximum number of paths in a `session_rewound`. In entries. */

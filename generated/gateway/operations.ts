@@ -66,6 +66,7 @@ import type {
   GatewayPage,
   GatewayStatus,
   GitObjectId,
+  GitReference,
   GithubBranchPage,
   GithubComment,
   GithubCommentPage,
@@ -143,6 +144,8 @@ import type {
   NotificationTestResult,
   OperatorStatus,
   OwnerInvitation,
+  PathMatches,
+  PathQuery,
   PlannedRuns,
   Preferences,
   PreferencesPatch,
@@ -571,6 +574,14 @@ export interface SessionFilesListInput {
 
 export type SessionFilesListResult = { status: 200; body: FilePage };
 
+export interface SessionFilesFindInput {
+  sessionId: SessionId;
+  /** Text to search for. If it is empty, the top entries come first. */
+  query: PathQuery;
+}
+
+export type SessionFilesFindResult = { status: 200; body: PathMatches };
+
 export interface SessionFilesContentInput {
   sessionId: SessionId;
   /** Path of the file, relative to the workspace. */
@@ -694,6 +705,18 @@ export interface RepositoriesBranchesInput {
 }
 
 export type RepositoriesBranchesResult = { status: 200; body: RepositoryBranchPage };
+
+export interface RepositoriesFindFilesInput {
+  repositoryId: RepositoryId;
+  /** Text to search for. If it is empty, the top entries come first. */
+  query: PathQuery;
+  /** Branch or tag to search. By default the default branch. */
+  ref?: GitReference;
+  /** Whether to search the working files of a folder, with its untracked files. Fails with `INVALID_MESSAGE` for a URL, or with `ref`. */
+  includeUncommitted: boolean;
+}
+
+export type RepositoriesFindFilesResult = { status: 200; body: PathMatches };
 
 export interface FoldersListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -2742,6 +2765,12 @@ export interface SessionFilesOperations<Call> {
   /** Lists the files and folders in a folder of a session's workspace. */
   readonly list: (input: SessionFilesListInput, call: Call) => Promise<SessionFilesListResult>;
 
+  /**
+   * Finds files and folders of a session's workspace by their paths. Omits folders that `.gitignore` names, and those of tools, such as
+   * `node_modules`. In a large workspace, the result may be some seconds old.
+   */
+  readonly find: (input: SessionFilesFindInput, call: Call) => Promise<SessionFilesFindResult>;
+
   /** Returns the current content of a workspace file. Fails with `FILE_TOO_LARGE` if it exceeds `fileBytes`. */
   readonly content: (input: SessionFilesContentInput, call: Call) => Promise<SessionFilesContentResult>;
 
@@ -2804,6 +2833,12 @@ export interface RepositoriesOperations<Call> {
 
   /** Lists the branches of a repository. Fails with `INVALID_STATE` until it is mirrored. */
   readonly branches: (input: RepositoriesBranchesInput, call: Call) => Promise<RepositoriesBranchesResult>;
+
+  /**
+   * Finds files and folders that a new session would have by their paths. Fails with `NOT_FOUND` if the branch or tag does not exist, and
+   * for a URL with `INVALID_STATE` until it is mirrored.
+   */
+  readonly findFiles: (input: RepositoriesFindFilesInput, call: Call) => Promise<RepositoriesFindFilesResult>;
 }
 
 export interface FoldersOperations<Call> {

@@ -171,6 +171,7 @@ import type {
   OperatorStatus,
   OwnerInvitation,
   PatchOperation,
+  PathMatches,
   PendingRequest,
   PermissionOption,
   PermissionRequested,
@@ -629,6 +630,12 @@ export function serializeAgentSettings(value: AgentSettings): string {
 
 export function serializeFilePage(value: FilePage): string {
   return "{\"items\":" + `[${value.items.map(serializeFileEntry).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializePathMatches(value: PathMatches): string {
+  let json = "{\"paths\":" + (JSON.stringify(value.paths) ?? "null");
+  if (value.incomplete !== undefined) json += ",\"incomplete\":" + value.incomplete;
+  return json + "}";
 }
 
 export function serializeFileContents(value: FileContents): string {

@@ -110,6 +110,12 @@ enum Limit {
   /** Maximum number of files in a workspace that are checked for changes. */
   @unit("files") workspaceFiles: 20000,
 
+  /** Maximum number of files and folders of a workspace or repository that a search by path covers. */
+  @unit("files") searchedPaths: 200000,
+
+  /** Maximum number of results of a search by path. */
+  @unit("matches") pathMatches: 50,
+
   /** Maximum total size of the file versions stored for one turn. `files_skipped` reports the files beyond it. */
   @unit("bytes") turnVersionBytes: 2147483648,
 

@@ -197,6 +197,27 @@ interface Repositories {
   @permission(Permission.sessionRead)
   @raises(ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE)
   branches(@path repositoryId: RepositoryId, ...PageRequest): RepositoryBranchPage | Problem;
+
+  /**
+   * Finds files and folders that a new session would have by their paths. Fails with `NOT_FOUND` if the branch or tag does not exist, and
+   * for a URL with `INVALID_STATE` until it is mirrored.
+   */
+  @get
+  @route("/{repositoryId}/files/matches")
+  @permission(Permission.sessionCreate)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE)
+  findFiles(
+    @path repositoryId: RepositoryId,
+
+    /** Text to search for. If it is empty, the top entries come first. */
+    @query query?: PathQuery = "",
+
+    /** Branch or tag to search. By default the default branch. */
+    @query ref?: GitReference,
+
+    /** Whether to search the working files of a folder, with its untracked files. Fails with `INVALID_MESSAGE` for a URL, or with `ref`. */
+    @query includeUncommitted?: boolean = false,
+  ): PathMatches | Problem;
 }
 
 @route("/api/v1/folders")

@@ -38,6 +38,19 @@ model SavedFile {
   hash: ContentHash;
 }
 
+/** Part of a path. A path matches if it contains these characters in this order, in upper or lower case. */
+@maxLength(256)
+scalar PathQuery extends string;
+
+/** Results of a search by path. */
+model PathMatches {
+  /** Up to `pathMatches` relative paths, the best match first. Paths of folders end with `/`. */
+  paths: string[];
+
+  /** True if there are more than `searchedPaths` files and folders, so that some were not searched. */
+  incomplete?: boolean;
+}
+
 @route("/api/v1/sessions/{sessionId}/files")
 @tag("Session files")
 interface SessionFiles {
@@ -59,6 +72,22 @@ interface SessionFiles {
     @maxValue(10)
     depth?: safeint = 1,
   ): FilePage | Problem;
+
+  /**
+   * Finds files and folders of a session's workspace by their paths. Omits folders that `.gitignore` names, and those of tools, such as
+   * `node_modules`. In a large workspace, the result may be some seconds old.
+   */
+  @get
+  @route("/matches")
+  @permission(Permission.sessionRead)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.PATH_OUTSIDE_WORKSPACE)
+  find(
+    @path sessionId: SessionId,
+
+    /** Text to search for. If it is empty, the top entries come first. */
+    @query query?: PathQuery = "",
+  ): PathMatches | Problem;
 
   /** Returns the current content of a workspace file. Fails with `FILE_TOO_LARGE` if it exceeds `fileBytes`. */
   @get
@@ -164,4 +193,10 @@ interface SessionFiles {
   @sessionScoped
   @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.FILE_NOT_FOUND)
   kept(@path sessionId: SessionId, @path hash: ContentHash): Stream<"application/octet-stream"> | Problem;
+}
+
+@requirements("rest-v2")
+enum PathSearchRules {
+  /** A search by path returns the files and folders of the workspace that match the query, and no others. */
+  `REST-PATHS-1`,
 }

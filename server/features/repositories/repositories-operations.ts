@@ -6,10 +6,12 @@ import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import type { Call } from "../../core/request/call.ts";
 import { hashVersion } from "../../core/request/etag.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { listed, pageByKey, pageNewestFirst } from "../../core/request/paging.ts";
 import { checkPreconditions, created, found, retryOnConflict, versioned } from "../../core/request/resource.ts";
 import { isoTime } from "../../core/util/iso-time.ts";
+import { PathSearch } from "../../files/workspace/path-search.ts";
+import { reportingGitErrors } from "../../sessions/changes/comparisons.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import { countUncommitted } from "./origins/folder-git.ts";
 import { isSameRepository } from "./origins/git-address.ts";
@@ -17,6 +19,7 @@ import { branchesOf } from "./origins/mirror-git.ts";
 import type { MirrorRemoval } from "./origins/mirror-removal.ts";
 import type { MirrorStatus, Mirrors } from "./origins/mirrors.ts";
 import type { Origin } from "./origins/origin.ts";
+import { committedPaths, workingPaths } from "./origins/origin-paths.ts";
 import type { Origins } from "./origins/origins.ts";
 import type { RepositoryFields, RepositoryStore } from "./origins/repository-store.ts";
 import { checkSettings, defaultName, type Registration } from "./registration.ts";
@@ -40,6 +43,7 @@ const FRESH_MS = 1000;
 /** REST endpoints of repositories. */
 export class RepositoriesOperations implements rest.RepositoriesOperations<Call> {
   readonly #options: RepositoriesOptions;
+  readonly #paths = new PathSearch();
 
   constructor(options: RepositoriesOptions) {
     this.#options = options;
@@ -112,12 +116,28 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     const origin = await origins.ofRepository(tenantId, repositoryId);
     // While the server cannot be reached, the mirror has the branches, and the repository's `message` the reason.
     await waitAtMost(mirrors.refresh(origin, { maxAgeMs: origin.kind === "folder" ? 0 : FRESH_MS }).catch(ignore), WAIT_MS);
-    const { state, message = "Try again later." } = await mirrors.status(origin);
-    if (state !== "ready") throw new GatewayError("INVALID_STATE", `The repository is not mirrored yet. ${message}`);
+    await this.#expectMirror(origin);
     return listed(
       pageByKey(page, await branchesOf(origin.mirror), ({ name }) => name),
       (branch) => branch,
     );
+  }
+
+  async findFiles({ repositoryId, query, ref, includeUncommitted }: rest.RepositoriesFindFilesInput, { membership }: Call) {
+    const origin = await this.#options.origins.ofRepository(membership.tenantId, repositoryId);
+    if (includeUncommitted && (origin.kind !== "folder" || ref !== undefined)) {
+      throw invalidField("/includeUncommitted", "requires a folder, and no ref");
+    }
+    if (origin.kind !== "folder") await this.#expectMirror(origin);
+    const key = JSON.stringify([origin.mirror, ref, includeUncommitted]);
+    const list = () => reportingGitErrors(() => (includeUncommitted ? workingPaths(origin) : committedPaths(origin, ref)));
+    return { status: 200, body: await this.#paths.find(key, query, list) } as const;
+  }
+
+  /** @throws GatewayError INVALID_STATE */
+  async #expectMirror(origin: Origin): Promise<void> {
+    const { state, message = "Try again later." } = await this.#options.mirrors.status(origin);
+    if (state !== "ready") throw new GatewayError("INVALID_STATE", `The repository is not mirrored yet. ${message}`);
   }
 
   async #find(id: string, { membership }: Call): Promise<RepositoryFields> {

@@ -114,3 +114,19 @@ test("a private repository fails with the cause until it has a credential", asyn
   await call("PATCH", `repositories/${id}`, { credential: "TOKEN" });
   expect(await call("GET", `repositories/${id}/branches`)).toMatchObject({ items: [{ name: "main" }] });
 });
+
+test("files are found in the branch, or among the working files, that a new session would get", async () => {
+  const gateway = await useGateway();
+  const folder = await createRepository({ "old.js": "", ".gitignore": "*.log\n" });
+  await git(folder, "tag", "v1");
+  await commitFiles(folder, { "src/größe.js": "" });
+  await rm(join(folder, "old.js"));
+  for (const name of ["new one.js", "js.log"]) await writeFile(join(folder, name), "");
+  const { id } = await registerRepository(gateway, { kind: "folder", location: folder });
+  const find = (more: string) => callerOf(gateway)("GET", `repositories/${id}/files/matches?query=js${more}`);
+  expect(await find("")).toEqual({ paths: ["old.js", "src/größe.js"] });
+  expect(await find("&ref=v1")).toEqual({ paths: ["old.js"] });
+  expect(await find("&includeUncommitted=true")).toEqual({ paths: ["new one.js", "src/größe.js"] });
+  expect(await find("&ref=main@{1}")).toMatchObject({ code: "NOT_FOUND" });
+  expect(await find("&ref=v1&includeUncommitted=true")).toMatchObject({ code: "INVALID_MESSAGE" });
+});

@@ -6,7 +6,7 @@ import type {
   ReadFileReceived,
 } from "../../../generated/gateway/handlers.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { FileContents, FileEntry, FileIteration, FileMode } from "../../../generated/gateway/types.ts";
+import type { FileContents, FileEntry, FileIteration, FileMode, PathMatches } from "../../../generated/gateway/types.ts";
 import type { Call, SessionRef } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { limitPageBytes } from "../../core/request/limit-page-bytes.ts";
@@ -14,6 +14,8 @@ import type { Storage } from "../../core/storage/storage.ts";
 import { type Download, openDownload } from "./download.ts";
 import { readVersion } from "./file-versions.ts";
 import { readKeptFile } from "./kept-files.ts";
+import { listPaths } from "./list-paths.ts";
+import { PathSearch } from "./path-search.ts";
 import { projectOf } from "./project-folder.ts";
 import { listFolder, readWorkspaceFile } from "./workspace.ts";
 import { normalizePath, openInside, resolveInside } from "./workspace-path.ts";
@@ -27,6 +29,7 @@ const MODE = `
 /** Reads the workspace files of a session: the current ones and earlier versions. */
 export class FilesService implements FilesHandlers<Call> {
   readonly #storage: Storage;
+  readonly #paths = new PathSearch();
 
   constructor(storage: Storage) {
     this.#storage = storage;
@@ -64,6 +67,12 @@ export class FilesService implements FilesHandlers<Call> {
       const iteration = iterations.get(entry.path);
       return iteration === undefined ? entry : { ...entry, iteration };
     });
+  }
+
+  /** @throws GatewayError PATH_OUTSIDE_WORKSPACE */
+  find(session: SessionRef, query: string): Promise<PathMatches> {
+    const workspace = this.#workspace(session);
+    return this.#paths.find(workspace, query, () => listPaths(workspace));
   }
 
   /** @throws GatewayError FILE_NOT_FOUND, FILE_TOO_LARGE, PATH_OUTSIDE_WORKSPACE */

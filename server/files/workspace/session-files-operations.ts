@@ -26,6 +26,10 @@ export class SessionFilesOperations<Caller extends Call> implements rest.Session
     return { status: 200, body } as const;
   }
 
+  async find({ query }: rest.SessionFilesFindInput, call: Call) {
+    return { status: 200, body: await this.#files.find(call.session, query) } as const;
+  }
+
   async content({ path }: rest.SessionFilesContentInput, call: Call) {
     return { status: 200, body: await this.#files.contents(call.session, path) } as const;
   }

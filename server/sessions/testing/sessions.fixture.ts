@@ -99,6 +99,7 @@ export default {
       body: new Blob(["two"], { type: "application/octet-stream" }),
     }),
     "SessionFiles.list": ended,
+    "SessionFiles.find": ended,
     Activity: running,
   },
 } satisfies Fixture;

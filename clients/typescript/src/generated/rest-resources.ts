@@ -73,6 +73,7 @@ import type {
   GatewayPage,
   GatewayStatus,
   GitObjectId,
+  GitReference,
   GithubBranch,
   GithubBranchPage,
   GithubComment,
@@ -156,6 +157,8 @@ import type {
   NotificationTestResult,
   OperatorStatus,
   OwnerInvitation,
+  PathMatches,
+  PathQuery,
   PlannedRuns,
   Preferences,
   PreferencesPatch,
@@ -541,6 +544,12 @@ export interface SessionFilesListParams {
   readonly depth?: number;
 }
 
+export interface SessionFilesFindParams {
+  readonly sessionId: SessionId;
+  /** Text to search for. If it is empty, the top entries come first. */
+  readonly query?: PathQuery;
+}
+
 export interface SessionFilesContentParams {
   readonly sessionId: SessionId;
   /** Path of the file, relative to the workspace. */
@@ -637,6 +646,16 @@ export interface RepositoriesBranchesParams {
   readonly limit?: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
   readonly cursor?: Cursor;
+}
+
+export interface RepositoriesFindFilesParams {
+  readonly repositoryId: RepositoryId;
+  /** Text to search for. If it is empty, the top entries come first. */
+  readonly query?: PathQuery;
+  /** Branch or tag to search. By default the default branch. */
+  readonly ref?: GitReference;
+  /** Whether to search the working files of a folder, with its untracked files. Fails with `INVALID_MESSAGE` for a URL, or with `ref`. */
+  readonly includeUncommitted?: boolean;
 }
 
 export interface FoldersListParams {
@@ -2473,6 +2492,16 @@ export class SessionFilesRest {
   }
 
   /**
+   * Finds files and folders of a session's workspace by their paths. Omits folders that `.gitignore` names, and those of tools, such as
+   * `node_modules`. In a large workspace, the result may be some seconds old.
+   *
+   * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/files/matches`.
+   */
+  find(input: SessionFilesFindParams, options?: RequestOptions): Promise<Answer<PathMatches>> {
+    return this.#rest.request<PathMatches>({"method":"GET","path":"/api/v1/sessions/{sessionId}/files/matches","body":"json","query":["query"]}, input, options);
+  }
+
+  /**
    * Returns the current content of a workspace file. Fails with `FILE_TOO_LARGE` if it exceeds `fileBytes`.
    *
    * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/files/content`.
@@ -2613,6 +2642,16 @@ export class RepositoriesRest {
    */
   branches(input: RepositoriesBranchesParams, options?: RequestOptions): RestPages<RepositoryBranchPage, RepositoryBranch> {
     return this.#rest.pages<RepositoryBranchPage, RepositoryBranch>({"method":"GET","path":"/api/v1/repositories/{repositoryId}/branches","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Finds files and folders that a new session would have by their paths. Fails with `NOT_FOUND` if the branch or tag does not exist, and
+   * for a URL with `INVALID_STATE` until it is mirrored.
+   *
+   * Requires `session:create`. `GET /api/v1/repositories/{repositoryId}/files/matches`.
+   */
+  findFiles(input: RepositoriesFindFilesParams, options?: RequestOptions): Promise<Answer<PathMatches>> {
+    return this.#rest.request<PathMatches>({"method":"GET","path":"/api/v1/repositories/{repositoryId}/files/matches","body":"json","query":["query","ref","includeUncommitted"]}, input, options);
   }
 }
 

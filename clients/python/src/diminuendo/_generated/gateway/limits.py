@@ -108,6 +108,12 @@ ITERATION_BYTES: Final = 104857600
 WORKSPACE_FILES: Final = 20000
 """Maximum number of files in a workspace that are checked for changes. In files."""
 
+SEARCHED_PATHS: Final = 200000
+"""Maximum number of files and folders of a workspace or repository that a search by path covers. In files."""
+
+PATH_MATCHES: Final = 50
+"""Maximum number of results of a search by path. In matches."""
+
 TURN_VERSION_BYTES: Final = 2147483648
 """Maximum total size of the file versions stored for one turn. `files_skipped` reports the files beyond it. In bytes."""
 

@@ -173,6 +173,8 @@ from .types import (
     OptionValue,
     OverlapPolicy,
     OwnerInvitation,
+    PathMatches,
+    PathQuery,
     Permission,
     PlannedRuns,
     Preferences,
@@ -1722,6 +1724,38 @@ class SessionFilesOperations:
         )
         return pages(self._requester, request)
 
+    async def find(
+        self,
+        *,
+        session_id: SessionId,
+        query: Optional[PathQuery] = None,
+    ) -> PathMatches:
+        """Finds files and folders of a session's workspace by their paths. Omits folders that `.gitignore` names, and those of tools, such as
+        `node_modules`. In a large workspace, the result may be some seconds old.
+
+        `GET /api/v1/sessions/{sessionId}/files/matches`. Requires `session:read`.
+
+        Arguments:
+
+        - query: Text to search for. If it is empty, the top entries come first.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/files/matches",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "query": query,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: PathMatches = answer.body
+        return body
+
     async def content(
         self,
         *,
@@ -2241,6 +2275,44 @@ class RepositoriesOperations:
             ),
         )
         return pages(self._requester, request)
+
+    async def find_files(
+        self,
+        *,
+        repository_id: RepositoryId,
+        query: Optional[PathQuery] = None,
+        ref: Optional[GitReference] = None,
+        include_uncommitted: Optional[bool] = None,
+    ) -> PathMatches:
+        """Finds files and folders that a new session would have by their paths. Fails with `NOT_FOUND` if the branch or tag does not exist, and
+        for a URL with `INVALID_STATE` until it is mirrored.
+
+        `GET /api/v1/repositories/{repositoryId}/files/matches`. Requires `session:create`.
+
+        Arguments:
+
+        - query: Text to search for. If it is empty, the top entries come first.
+        - ref: Branch or tag to search. By default the default branch.
+        - include_uncommitted: Whether to search the working files of a folder, with its untracked files. Fails with `INVALID_MESSAGE` for a URL, or with `ref`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}/files/matches",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+            query=gathered(
+                {},
+                {
+                    "query": query,
+                    "ref": ref,
+                    "includeUncommitted": include_uncommitted,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: PathMatches = answer.body
+        return body
 
 
 class FoldersOperations:

@@ -1,0 +1,38 @@
+import { GatewayError } from "../../../core/request/gateway-error.ts";
+import { Git, GitError } from "../../../sessions/git/git.ts";
+import { folderGit } from "./folder-git.ts";
+import type { Origin } from "./origin.ts";
+
+/** Time after which a listing is given up, in ms. */
+const TIMEOUT_MS = 30_000;
+
+/**
+ * Returns the paths of the files in a branch or tag, by default in HEAD. A folder is read itself, so that its mirror need not be current.
+ *
+ * @throws GatewayError NOT_FOUND
+ */
+export async function committedPaths({ kind, location, mirror, name }: Origin, ref: string | undefined): Promise<string[]> {
+  const git = kind === "folder" ? folderGit(location) : Git.outside(mirror);
+  for (const fullName of ref === undefined ? ["HEAD"] : [`refs/heads/${ref}`, `refs/tags/${ref}`]) {
+    const { exitCode, output } = await git.run(["show-ref", "--verify", "--hash", fullName]);
+    if (exitCode === 0) return records(git, ["ls-tree", "-r", "-z", "--name-only", output.toString().trim()]);
+  }
+  // The repository has no commit yet.
+  if (ref === undefined) return [];
+  throw new GatewayError("NOT_FOUND", `${name} has no branch or tag ${ref}.`);
+}
+
+/** Returns the paths of the working files of a folder, except ignored ones. */
+export async function workingPaths({ location }: Origin): Promise<string[]> {
+  const tagged = await records(folderGit(location), ["ls-files", "-z", "-t", "--cached", "--deleted", "--others", "--exclude-standard"]);
+  const deleted = new Set(tagged.filter((record) => record.startsWith("R ")).map((record) => record.slice(2)));
+  return tagged.map((record) => record.slice(2)).filter((path) => !deleted.has(path));
+}
+
+async function records(git: Git, args: readonly string[]): Promise<string[]> {
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  const output = await git.bytes(args, { signal }).catch((error: unknown) => {
+    throw signal.aborted ? new GitError("Listing the files of the repository has taken too long.") : error;
+  });
+  return output.toString().split("\0").slice(0, -1);
+}
