@@ -4785,6 +4785,17 @@ export interface PatchOperation {
   value?: unknown;
 }
 
+/** Results of a search by path. */
+export interface PathMatches {
+  /** Up to `pathMatches` relative paths, the best match first. Paths of folders end with `/`. */
+  paths: string[];
+  /** True if there are more than `searchedPaths` files and folders, so that some were not searched. */
+  incomplete?: boolean;
+}
+
+/** Part of a path. A path matches if it contains these characters in this order, in upper or lower case. */
+export type PathQuery = string;
+
 /** A question or permission request that waits for an answer. */
 export type PendingRequest = QuestionRequested | PermissionRequested;
 

@@ -11,6 +11,7 @@ import { onRequest, watchSessions } from "./gateway/sessions.ts";
 import { isEntering, signInAgain } from "./gateway/token.ts";
 import { trackSeenSessions } from "./gateway/unread-sessions.ts";
 import { keepFocus } from "./page/kept-focus.ts";
+import { guardInputMethods } from "./page/keyboard.ts";
 import { attempt } from "./page/problems.ts";
 import { route, startRouter } from "./page/router.ts";
 import * as pages from "./pages.ts";
@@ -32,6 +33,7 @@ const preloadSessionPage = () => void loadSessionPage().catch(() => undefined);
 if ("sessionId" in route.value) preloadSessionPage();
 render(<App />, element);
 keepFocus();
+guardInputMethods();
 
 watchSessions();
 trackSeenSessions();

@@ -1,4 +1,5 @@
 import { type FunctionComponent, render } from "preact";
+import { guardInputMethods } from "../page/keyboard.ts";
 import { ROOT } from "../page/root.ts";
 // Applies the theme of the console.
 import "../page/preferences.ts";
@@ -22,6 +23,7 @@ const element = document.querySelector("#account");
 if (element === null) throw new Error("The page has no place for its content.");
 const name = location.pathname.slice(ROOT.pathname.length).replace(/\/$/, "");
 const Page = PAGES[name] ?? SignInPage;
+guardInputMethods();
 render(
   <main class={name === "account" ? "account-page" : "account-card"}>
     <Page />

@@ -13,7 +13,8 @@ export function AgentControls({ sessionId, settings }: { sessionId: string; sett
   const [problem, setProblem] = useState<string | null>(null);
   const { modes, account } = settings;
   const options = distinctOptions(settings);
-  const hasMenu = options.length > 0 || account !== undefined;
+  const model = options.find(({ category, kind }) => category === "model" && kind === "select");
+  const hasMenu = options.some((option) => option !== model) || account !== undefined;
   const change = async (request: Promise<unknown>) => {
     setChanging(true);
     setProblem(null);
@@ -22,25 +23,29 @@ export function AgentControls({ sessionId, settings }: { sessionId: string; sett
   };
   const hasModes = modes !== null && modes.available.length > 1;
   const mode = hasModes && (
-    <select
-      class="small-choice"
-      aria-label={text.mode}
-      title={modes.available.find(({ modeId }) => modeId === modes.currentModeId)?.description ?? text.mode}
+    <SmallChoice
+      label={text.mode}
+      hint={modes.available.find(({ modeId }) => modeId === modes.currentModeId)?.description}
       value={modes.currentModeId}
-      disabled={isChanging}
-      onChange={({ currentTarget }) => void change(client.setMode({ sessionId, modeId: currentTarget.value }))}
-    >
-      {modes.available.map(({ modeId, name }) => (
-        <option key={modeId} value={modeId}>
-          {name}
-        </option>
-      ))}
-    </select>
+      choices={modes.available.map(({ modeId, name }) => ({ value: modeId, name }))}
+      isDisabled={isChanging}
+      onChange={(modeId) => void change(client.setMode({ sessionId, modeId }))}
+    />
   );
   return (
     <>
+      {model !== undefined && (
+        <SmallChoice
+          label={model.name}
+          hint={model.description}
+          value={String(model.value)}
+          choices={model.choices ?? []}
+          isDisabled={isChanging}
+          onChange={(value) => void change(client.setOption({ sessionId, optionId: model.optionId, value }))}
+        />
+      )}
       {mode}
-      {(hasMenu || hasModes) && (
+      {(options.length > 0 || hasMenu || hasModes) && (
         <Menu label={text.agentOptions} icon="options" class={hasMenu ? "" : "phone-only"} isForm>
           {hasModes && (
             <div class="option phone-only">
@@ -52,6 +57,7 @@ export function AgentControls({ sessionId, settings }: { sessionId: string; sett
             <Option
               key={option.optionId}
               option={option}
+              isBesideMenu={option === model}
               isDisabled={isChanging}
               onChange={(value) => void change(client.setOption({ sessionId, optionId: option.optionId, value }))}
             />
@@ -69,17 +75,48 @@ export function AgentControls({ sessionId, settings }: { sessionId: string; sett
   );
 }
 
+interface SmallChoiceProps {
+  readonly label: string;
+  readonly hint: string | undefined;
+  readonly value: string;
+  readonly choices: readonly { readonly value: string; readonly name: string }[];
+  readonly isDisabled: boolean;
+  readonly onChange: (value: string) => void;
+}
+
+function SmallChoice({ label, hint, value, choices, isDisabled, onChange }: SmallChoiceProps): JSX.Element {
+  return (
+    <span class="small-choice">
+      <select
+        aria-label={label}
+        title={hint ?? label}
+        value={value}
+        disabled={isDisabled}
+        onChange={({ currentTarget }) => onChange(currentTarget.value)}
+      >
+        {choices.map((choice) => (
+          <option key={choice.value} value={choice.value}>
+            {choice.name}
+          </option>
+        ))}
+      </select>
+    </span>
+  );
+}
+
 interface OptionProps {
   readonly option: SessionOption;
+  /** Whether the option has its own control, except on a phone. */
+  readonly isBesideMenu: boolean;
   readonly isDisabled: boolean;
   readonly onChange: (value: string | boolean) => void;
 }
 
-function Option({ option, isDisabled, onChange }: OptionProps): JSX.Element {
+function Option({ option, isBesideMenu, isDisabled, onChange }: OptionProps): JSX.Element {
   const { name, description, value, choices = [] } = option;
   const id = useId();
   return (
-    <div class="option">
+    <div class={`option ${isBesideMenu ? "phone-only" : ""}`}>
       <label for={id}>
         {name}
         {description !== undefined && <span class="soft">{description}</span>}

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from "preact";
-import { useEffect, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import type { AgentCommand, Attachment } from "#sdk";
 import { attach, detach, filesOf } from "../gateway/attachments.ts";
 import { connection } from "../gateway/client.ts";
@@ -9,8 +9,10 @@ import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 import { Key } from "../ui/key.tsx";
 import { Switch } from "../ui/switch.tsx";
-import { CommandList, commandsFor } from "./command-list.tsx";
 import { FileChip } from "./file-chip.tsx";
+import type { FindFiles } from "./find-files.ts";
+import { MessageField } from "./message-field.tsx";
+import { MAX_PROMPT_LENGTH, meantBy, textFile } from "./message-text.ts";
 import { sendDraft } from "./send-draft.ts";
 
 /** When a message reaches an agent that works: at once as guidance, or as the next turn. */
@@ -29,6 +31,12 @@ interface ComposerProps {
   /** Sends a message. The text comes back if this fails. */
   readonly onSend: (message: Message) => Promise<unknown>;
   readonly commands?: readonly AgentCommand[];
+  /** Completes files after `@`. */
+  readonly findFiles?: FindFiles;
+  /** Shown above the text. */
+  readonly above?: ComponentChildren;
+  /** Whether `onSend` adds something to the message, which may then have an empty text. */
+  readonly hasContent?: boolean;
   /** Stops the running turn. Absent if none is running. */
   readonly onStop?: () => void;
   /** Further controls, after the one for files. */
@@ -36,72 +44,48 @@ interface ComposerProps {
   readonly autoFocus?: boolean;
 }
 
+/** Length of the part of a waiting message that is drawn. The style sheet cuts it sooner, with an ellipsis. */
+const MAX_QUOTE_LENGTH = 1000;
+
 /** The text field for messages to an agent. */
 export function Composer({
   draft: id,
   placeholder,
   onSend,
   commands = [],
+  findFiles,
+  above,
+  hasContent = false,
   onStop,
   children,
   autoFocus = false,
 }: ComposerProps): JSX.Element {
   const { draft, sending, problem } = messageOf(id);
   const files = filesOf(id);
-  const field = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
-  const listId = useId();
   const [moment, setMoment] = useState<DeliveryMode>("now");
-  const [active, setActive] = useState(0);
   const isWorking = onStop !== undefined;
-  const found = commandsFor(draft.value, commands);
-  const isEmpty = draft.value.trim() === "" && files.value.length === 0;
+  const isEmpty = draft.value.trim() === "" && files.value.length === 0 && !hasContent;
   const isSending = sending.value !== null;
-
-  useLayoutEffect(() => {
-    if (field.current === null) return;
-    // The height follows the text, up to the limit in the style sheet.
-    field.current.style.height = "auto";
-    field.current.style.height = `${field.current.scrollHeight}px`;
-  }, [draft.value]);
-  useLayoutEffect(() => {
-    // On touch screens the keyboard would cover half of the page.
-    if (autoFocus && matchMedia("(pointer: fine)").matches) field.current?.focus({ preventScroll: true });
-  }, [id]);
-  useEffect(() => setActive(0), [found.length]);
 
   // Guidance is text alone.
   const send = (when: DeliveryMode) =>
-    sendDraft(id, (content, attachments) => onSend({ text: content, attachments, moment: attachments.length > 0 ? "next" : when }));
-  const choose = ({ name }: AgentCommand) => {
-    draft.value = `/${name} `;
-    field.current?.focus();
-  };
-  const press = (event: KeyboardEvent) => {
-    if (event.isComposing) return;
-    const command = found[active];
-    if (command !== undefined && ["ArrowUp", "ArrowDown", "Tab", "Enter"].includes(event.key) && !event.shiftKey) {
-      event.preventDefault();
-      if (event.key === "ArrowUp" || event.key === "ArrowDown") {
-        setActive((active + (event.key === "ArrowDown" ? 1 : found.length - 1)) % found.length);
-      } else if (event.key === "Enter" && draft.value === `/${command.name}`) {
-        void send(moment);
-      } else {
-        choose(command);
-      }
-    } else if (event.key === "Enter" && !event.shiftKey) {
-      event.preventDefault();
-      void send(event.ctrlKey || event.metaKey ? "next" : moment);
-    }
-  };
+    sendDraft(id, hasContent, (content, attachments) =>
+      onSend({ text: content, attachments, moment: attachments.length > 0 ? "next" : when }),
+    );
   const add = (given: Iterable<File>) => {
     files.value = [...files.value, ...attach(given)];
   };
   const paste = (event: ClipboardEvent) => {
-    const pasted = event.clipboardData?.files;
-    if (pasted === undefined || pasted.length === 0) return;
-    event.preventDefault();
-    add(pasted);
+    const data = event.clipboardData;
+    if (data === null) return;
+    const pasted = meantBy({ plain: data.getData("text/plain"), html: data.getData("text/html"), files: [...data.files] });
+    const { selectionStart, selectionEnd } = event.target as HTMLTextAreaElement;
+    const isTooLong = pasted.plain !== "" && draft.value.length - (selectionEnd - selectionStart) + pasted.plain.length > MAX_PROMPT_LENGTH;
+    const attached = isTooLong ? [...pasted.files, textFile(pasted.plain, "pasted-text", files.value)] : pasted.files;
+    if (attached.length === 0) return;
+    if (isTooLong || pasted.plain === "") event.preventDefault();
+    add(attached);
   };
   const drop = (event: DragEvent) => {
     const dropped = event.dataTransfer?.files;
@@ -109,14 +93,17 @@ export function Composer({
     event.preventDefault();
     add(dropped);
   };
+  const press = (event: KeyboardEvent) => {
+    // Browsers submit a form for Enter on one of its options.
+    if (event.key === "Enter" && event.target instanceof HTMLInputElement) event.preventDefault();
+  };
   const submit = (event: Event) => {
     event.preventDefault();
     void send(moment);
   };
 
   return (
-    <form class="composer" onSubmit={submit} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
-      {found.length > 0 && <CommandList id={listId} commands={found} active={active} onChoose={choose} />}
+    <form class="composer" onSubmit={submit} onKeyDown={press} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
       {problem.value !== null && (
         <p class="bad" role="alert">
           {problem}
@@ -124,9 +111,10 @@ export function Composer({
       )}
       {isSending && connection.value !== "open" && (
         <p class="soft sent-later">
-          {text.sentLater} <q>{sending}</q>
+          {text.sentLater} <q>{sending.value?.slice(0, MAX_QUOTE_LENGTH)}</q>
         </p>
       )}
+      {above}
       {files.value.length > 0 && (
         <ul class="attached">
           {files.value.map((file) => (
@@ -142,19 +130,13 @@ export function Composer({
           ))}
         </ul>
       )}
-      <textarea
-        ref={field}
-        rows={1}
-        dir="auto"
-        value={draft.value}
+      <MessageField
+        draft={draft}
         placeholder={placeholder}
-        aria-label={placeholder}
-        aria-controls={found.length > 0 ? listId : undefined}
-        aria-activedescendant={found.length > 0 ? `${listId}-${active}` : undefined}
-        onInput={({ currentTarget }) => {
-          draft.value = currentTarget.value;
-        }}
-        onKeyDown={press}
+        commands={commands}
+        findFiles={findFiles}
+        autoFocus={autoFocus}
+        onSubmit={({ ctrlKey, metaKey }) => void send(ctrlKey || metaKey ? "next" : moment)}
         onPaste={paste}
       />
       <div class="controls">

@@ -1,23 +1,39 @@
 import type { Attachment } from "#sdk";
-import { type AttachedFile, attachmentsOf, filesOf, release } from "../gateway/attachments.ts";
+import { attach, attachmentsOf, detach, filesOf, release, retryFailed } from "../gateway/attachments.ts";
 import { joined, messageOf } from "../page/drafts.ts";
+import { composerText } from "../texts/composer.ts";
+import { excerptOf, MAX_PROMPT_LENGTH, textFile, trimDraft } from "./message-text.ts";
 
-/** Sends the text and the files of a draft. If that fails, they are the draft again, and the reason is in its `problem`. */
-export async function sendDraft(id: string, send: (text: string, attachments: readonly Attachment[]) => Promise<unknown>): Promise<void> {
+/**
+ * Sends the text and the files of a draft. If that fails, they are the draft again, and the reason is in its `problem`.
+ *
+ * @param hasContent whether `send` adds something, so that the text may be empty
+ */
+export async function sendDraft(
+  id: string,
+  hasContent: boolean,
+  send: (text: string, attachments: readonly Attachment[]) => Promise<unknown>,
+): Promise<void> {
   const { draft, sending, problem } = messageOf(id);
   const files = filesOf(id);
-  const sent: readonly AttachedFile[] = files.value;
-  const text = draft.value.trim();
-  if ((text === "" && sent.length === 0) || sending.value !== null) return;
+  const text = trimDraft(draft.value);
+  if ((text === "" && files.value.length === 0 && !hasContent) || sending.value !== null) return;
+  const sent = retryFailed(files.value);
+  files.value = sent;
+  // Text also arrives without a paste: by a drop, or from the clipboard of a phone's keyboard.
+  const overflow = text.length > MAX_PROMPT_LENGTH ? attach([textFile(text, "message", sent)]) : [];
+  const written = overflow[0] === undefined ? text : excerptOf(text, overflow[0].name);
+  const prompt = written === "" && !hasContent ? composerText.onlyFiles(sent.map(({ name }) => name)) : written;
   sending.value = text;
   problem.value = null;
   draft.value = "";
   try {
-    await send(text, await attachmentsOf(sent));
+    await send(prompt, await attachmentsOf([...sent, ...overflow]));
     // The person may have added others in the meantime.
     files.value = files.value.filter((file) => !sent.includes(file));
     sent.forEach(release);
   } catch (error) {
+    detach(overflow);
     problem.value = (error as Error).message;
     draft.value = joined(text, draft.value);
   } finally {

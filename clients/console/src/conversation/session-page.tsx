@@ -5,6 +5,7 @@ import type { SessionView, TurnView } from "#sdk/view";
 import { AgentControls } from "../composer/agent-controls.tsx";
 import { ArchivedNote } from "../composer/archived-note.tsx";
 import { Composer, type Message } from "../composer/composer.tsx";
+import { findInWorkspace } from "../composer/find-files.ts";
 import { changesOf } from "../files/changed-files.ts";
 import { client, identity, may } from "../gateway/client.ts";
 import { type OpenSession, openSession } from "../gateway/open-session.ts";
@@ -113,6 +114,7 @@ function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSes
   return (
     <Scroller
       key={sessionId}
+      sessionId={sessionId}
       label={text.conversation}
       shown={shown}
       onStart={(isMovedUp) => {
@@ -222,6 +224,7 @@ function Dock({ opened, view, isArchived, isForeign }: DockProps): JSX.Element {
           key={sessionId}
           draft={sessionId}
           placeholder={isWorking ? text.guide : text.whatShouldTheAgentDo}
+          findFiles={findInWorkspace(sessionId)}
           commands={view?.commands ?? []}
           onSend={send}
           autoFocus={!isStepping && (view?.requests ?? []).length === 0}

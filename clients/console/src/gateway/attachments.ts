@@ -1,5 +1,6 @@
 import { effect, type Signal, signal } from "@preact/signals";
 import type { Attachment, Media } from "#sdk";
+import { readFromTab, storeInTab } from "../page/tab-storage.ts";
 import { IMAGE_TYPE, loadMedia } from "./media.ts";
 import { connected } from "./patience.ts";
 
@@ -23,23 +24,25 @@ type StoredFile = Pick<AttachedFile, "name" | "size" | "isShared"> & { readonly 
 const drafts = new Map<string, Signal<readonly AttachedFile[]>>();
 /** Ends running uploads. */
 const cancellations = new WeakMap<AttachedFile["uploaded"], AbortController>();
+/** Content of the uploads that have failed. A pasted text or image may exist nowhere else. */
+const failures = new WeakMap<AttachedFile["uploaded"], File | Promise<File>>();
 let lastId = 0;
 
-/** Returns the files of a draft; see `draftOf`. Those that are uploaded survive a reload. */
+/** Returns the files of a draft; see `draftOf`. Those that are uploaded survive a reload; for others, the browser asks before it. */
 export function filesOf(draft: string): Signal<readonly AttachedFile[]> {
   const known = drafts.get(draft);
   if (known !== undefined) return known;
   const key = `files ${draft}`;
-  const stored = JSON.parse(sessionStorage.getItem(key) ?? "[]") as readonly StoredFile[];
+  const stored = JSON.parse(readFromTab(key) ?? "[]") as readonly StoredFile[];
   const files = signal<readonly AttachedFile[]>(stored.map(uploadedFile));
   drafts.set(draft, files);
   effect(() => {
     const current = files.value;
+    if (current.length > 0) storeInTab(key, readFromTab(key) ?? "", true);
     void Promise.allSettled(current.map(storedFile)).then((results) => {
       if (files.peek() !== current) return;
       const uploaded = results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
-      if (uploaded.length === 0) sessionStorage.removeItem(key);
-      else sessionStorage.setItem(key, JSON.stringify(uploaded));
+      storeInTab(key, uploaded.length === 0 ? "" : JSON.stringify(uploaded), uploaded.length < current.length);
     });
   });
   return files;
@@ -64,6 +67,14 @@ export function attachAgain(media: readonly Media[] = []): AttachedFile[] {
     if (fileId !== undefined) return uploadedFile({ fileId, name, size, isShared: true });
     const uploaded = upload(loadMedia(one).then((content) => new File([content], name, { type: one.mimeType })));
     return { id: ++lastId, name, size, uploaded, preview: null, isShared: false };
+  });
+}
+
+/** Begins the uploads again that have failed. */
+export function retryFailed(files: readonly AttachedFile[]): AttachedFile[] {
+  return files.map((file) => {
+    const content = failures.get(file.uploaded);
+    return content === undefined ? file : { ...file, uploaded: upload(content) };
   });
 }
 
@@ -102,7 +113,7 @@ function upload(file: File | Promise<File>): Promise<string> {
   });
   cancellations.set(uploaded, cancellation);
   // The person learns of a failure from the chip of the file, and when the message is sent.
-  uploaded.catch(() => undefined);
+  uploaded.catch(() => failures.set(uploaded, file));
   return uploaded;
 }
 

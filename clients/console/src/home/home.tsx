@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Agent } from "#sdk";
 import { Composer, type Message } from "../composer/composer.tsx";
+import { findInChosenRepository } from "../composer/find-files.ts";
 import { loadSessionPage } from "../conversation/later-session-page.tsx";
 import { agents, loadAgents } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
@@ -122,7 +123,7 @@ function NewTask(): JSX.Element {
         <div class="source-bar">
           <SourceBar draft={DRAFT} onIssue={fill} />
         </div>
-        <Composer draft={DRAFT} placeholder={text.describeTask} onSend={start} autoFocus>
+        <Composer draft={DRAFT} placeholder={text.describeTask} onSend={start} findFiles={findInChosenRepository} autoFocus>
           {chosen !== undefined && (
             <ChipSelect
               label={text.agent}

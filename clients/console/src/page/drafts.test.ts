@@ -32,6 +32,21 @@ test("a message that was on its way is a draft after a reload, before what was w
   expect([after.draft.value, after.sending.value]).toEqual(["First\n\nSecond", null]);
 });
 
+test("while a draft does not fit into the storage, the browser asks before the page is left", async () => {
+  const page = new EventTarget();
+  vi.stubGlobal("addEventListener", page.addEventListener.bind(page));
+  vi.stubGlobal("removeEventListener", page.removeEventListener.bind(page));
+  const isLeftSilently = () => page.dispatchEvent(new Event("beforeunload", { cancelable: true }));
+  vi.spyOn(sessionStorage, "setItem").mockImplementationOnce(() => {
+    throw new DOMException("Full", "QuotaExceededError");
+  });
+  const draft = (await reload()).draftOf("one");
+  draft.value = "Long";
+  expect([draft.value, isLeftSilently()]).toEqual(["Long", false]);
+  draft.value = "Short";
+  expect(isLeftSilently()).toBe(true);
+});
+
 test("a message that was sent leaves nothing in the storage", async () => {
   const { sending, draft } = (await reload()).messageOf("one");
   draft.value = "First";

@@ -1,4 +1,5 @@
 import { effect, type Signal, signal } from "@preact/signals";
+import { readFromTab, storeInTab } from "./tab-storage.ts";
 
 /** A message that is written in a session, or for the next new task. */
 interface Message {
@@ -22,16 +23,12 @@ export function messageOf(id: string): Message {
   if (known !== undefined) return known;
   const key = `draft ${id}`;
   const message = {
-    draft: signal(sessionStorage.getItem(key) ?? ""),
+    draft: signal(readFromTab(key) ?? ""),
     sending: signal<string | null>(null),
     problem: signal<string | null>(null),
   };
   messages.set(id, message);
-  effect(() => {
-    const unsent = joined(message.sending.value, message.draft.value);
-    if (unsent === "") sessionStorage.removeItem(key);
-    else sessionStorage.setItem(key, unsent);
-  });
+  effect(() => storeInTab(key, joined(message.sending.value, message.draft.value)));
   return message;
 }
 

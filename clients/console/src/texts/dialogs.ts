@@ -9,6 +9,7 @@ export const dialogsText = {
   shortcutRows: [
     [["Ctrl", "K"], "Find sessions, messages, files and commands"],
     [["/"], "Go to the search field; in the text field, list the agent's commands"],
+    [["@"], "In the text field, find a file"],
     [["N"], "New task"],
     [["J"], "Next session"],
     [["K"], "Previous session"],

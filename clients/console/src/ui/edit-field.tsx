@@ -1,11 +1,12 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { isSubmitKey } from "../page/keyboard.ts";
 
 interface EditFieldProps {
   readonly label: string;
   readonly text: string;
   readonly maxLength?: number;
-  /** Whether the text may have several lines. Shift and Enter begins the next one. */
+  /** Whether the text may have several lines. See `isSubmitKey`. */
   readonly isLong?: boolean;
   /** Called with a changed text, before `onClose`. */
   readonly onSave: (text: string) => void;
@@ -37,7 +38,7 @@ export function EditField({ label, text, maxLength, isLong = false, onSave, onCl
       maxLength={maxLength}
       onBlur={() => close(true)}
       onKeyDown={(event: KeyboardEvent) => {
-        if (event.isComposing || (event.key !== "Escape" && (event.key !== "Enter" || event.shiftKey))) return;
+        if (event.key !== "Escape" && !(isLong ? isSubmitKey(event) : event.key === "Enter")) return;
         event.preventDefault();
         close(event.key === "Enter");
       }}

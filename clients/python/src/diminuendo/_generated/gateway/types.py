@@ -5550,6 +5550,19 @@ class OwnerInvitation(TypedDict):
     """Time at which the link stops working."""
 
 
+class PathMatches(TypedDict):
+    """Results of a search by path."""
+
+    paths: list[str]
+    """Up to `pathMatches` relative paths, the best match first. Paths of folders end with `/`."""
+    incomplete: NotRequired[bool]
+    """True if there are more than `searchedPaths` files and folders, so that some were not searched."""
+
+
+PathQuery: TypeAlias = str
+"""Part of a path. A path matches if it contains these characters in this order, in upper or lower case."""
+
+
 class Ping(TypedDict):
     """Checks that the connection is alive."""
 
