@@ -1,4 +1,4 @@
-import { readFile } from "node:fs/promises";
+import { readdir, readFile, stat } from "node:fs/promises";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 
@@ -21,5 +21,14 @@ test("the first page loads at most 80 KiB of compressed JavaScript, without colo
   expect(size).toBeLessThanOrEqual(MAX_BYTES);
   expect(size).toBeGreaterThan(30 * 1024);
   // Names that only the parts have that are loaded later.
-  for (const name of ["hljs", "diminuendo_message_duration"]) expect([...scripts.values()].join("")).not.toContain(name);
+  for (const name of ["hljs", "katex-mathml", "flowchart", "diminuendo_message_duration"])
+    expect([...scripts.values()].join("")).not.toContain(name);
+});
+
+test("formulas and diagrams add at most 2 MiB to the package, and come with their licences", async () => {
+  const names = (await readdir(ASSETS)).filter((name) => /^(?:mermaid-|KaTeX_|typeset\.|draw-diagram\.)/.test(name));
+  const sizes = await Promise.all(names.map(async (name) => (await stat(new URL(name, ASSETS))).size));
+  expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThanOrEqual(2 * 2 ** 20);
+  const licences = await readFile(new URL("../licenses.txt", ASSETS), "utf8");
+  for (const name of ["## katex", "## mermaid", "## preact", "d3-shape"]) expect(licences).toContain(name);
 });

@@ -1,7 +1,7 @@
 import { defineConfig } from "vite";
+import { chunkName, commonDiagramsOnly, woff2Only } from "./trim-libraries.ts";
 
 const GATEWAY = process.env["DIMINUENDO_URL"] ?? "http://127.0.0.1:8080";
-const BANNER = "Generated from clients/console/index.html by `npm run generate`. Do not edit.";
 
 /**
  * File names contain no hash: the gateway serves the files below a path that holds the hash of all of them. So a change of the console
@@ -9,6 +9,7 @@ const BANNER = "Generated from clients/console/index.html by `npm run generate`.
  */
 export default defineConfig({
   root: import.meta.dirname,
+  plugins: [commonDiagramsOnly, woff2Only],
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   // The gateway completes the addresses in the pages only, so scripts and style sheets name other files relative to themselves.
   experimental: { renderBuiltUrl: (_name, { hostType }) => ({ relative: hostType !== "html" }) },
@@ -18,14 +19,14 @@ export default defineConfig({
     modulePreload: false,
     cssCodeSplit: true,
     assetsInlineLimit: 0,
+    license: { fileName: "licenses.txt" },
     reportCompressedSize: false,
     rolldownOptions: {
       input: ["index.html", "account.html"].map((name) => `${import.meta.dirname}/${name}`),
       output: {
         entryFileNames: "assets/[name].js",
-        chunkFileNames: "assets/[name].js",
+        chunkFileNames: ({ moduleIds }) => `assets/${chunkName(moduleIds)}.js`,
         assetFileNames: "assets/[name][extname]",
-        postBanner: `// ${BANNER}`,
       },
     },
   },

@@ -1,12 +1,16 @@
+import { readFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, type InlineConfig, type Plugin } from "vite";
 import * as declaredPages from "../../clients/console/src/pages.ts";
+import type { Content } from "./output.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const SOURCE = join(ROOT, "clients/console");
 const BANNER = "Generated from clients/console/index.html by `npm run generate`. Do not edit.";
+/** Licences of the code that bundled libraries contain. */
+const NOTICES = ["mermaid", "@mermaid-js/core"].map((name) => `node_modules/${name}/THIRD_PARTY_NOTICES`);
 
 /** Pages with everything that they load. */
 const PAGES: InlineConfig = { configFile: join(SOURCE, "vite.config.ts") };
@@ -20,7 +24,7 @@ const SERVICE_WORKER: InlineConfig = {
       input: join(SOURCE, "src/service-worker.ts"),
       // Only the unused loaders of pages read it.
       transform: { define: { "import.meta": "{}" } },
-      output: { entryFileNames: "[name].js", format: "iife", postBanner: `// ${BANNER}` },
+      output: { entryFileNames: "[name].js", format: "iife" },
     },
   },
 };
@@ -32,13 +36,16 @@ type Output = Extract<Awaited<ReturnType<typeof build>>, { output: unknown }>["o
  *
  * @param generated files of this run, such as those of the SDK. They take precedence over those on disk, which may be older.
  */
-export async function emitConsole(generated: ReadonlyMap<string, string>): Promise<[path: string, content: string][]> {
+export async function emitConsole(generated: ReadonlyMap<string, string>): Promise<[path: string, content: Content][]> {
   // Vite takes the kind of build from this variable, and people set it for other purposes.
   process.env["NODE_ENV"] = "production";
   const built = [...(await bundled(PAGES, generated)), ...(await bundled(SERVICE_WORKER, generated))];
   const files = [...built, ...(await publicFiles())].sort(([one], [other]) => (one < other ? -1 : 1));
   return [
-    ...files.map(([path, content]): [string, string] => [`generated/console/${path}`, `${labelled(path, content).trimEnd()}\n`]),
+    ...files.map(([path, content]): [string, Content] => [
+      `generated/console/${path}`,
+      typeof content === "string" ? `${labelled(path, content).trimEnd()}\n` : content,
+    ]),
     ["generated/gateway/console-paths.ts", consolePaths()],
   ];
 }
@@ -54,7 +61,7 @@ export const CONSOLE_PATHS: readonly string[] = ${JSON.stringify([...new Set(pat
 }
 
 /** Returns the files of a bundle. */
-async function bundled(config: InlineConfig, generated: ReadonlyMap<string, string>): Promise<[path: string, content: string][]> {
+async function bundled(config: InlineConfig, generated: ReadonlyMap<string, string>): Promise<[path: string, content: Content][]> {
   const result = await build({
     ...config,
     logLevel: "warn",
@@ -62,7 +69,10 @@ async function bundled(config: InlineConfig, generated: ReadonlyMap<string, stri
     plugins: [...(config.plugins ?? []), fromMemory(generated)],
   });
   const { output } = (Array.isArray(result) ? result[0] : result) as { output: Output };
-  return output.map((file) => [file.fileName, file.type === "chunk" ? file.code : String(file.source)]);
+  return output.map((file) => {
+    if (file.type === "chunk") return [file.fileName, file.code];
+    return [file.fileName, file.fileName.endsWith(".woff2") ? file.source : Buffer.from(file.source).toString()];
+  });
 }
 
 /** Replaces files of the repository by newer contents. */
@@ -86,8 +96,14 @@ async function publicFiles(): Promise<[string, string][]> {
   return Promise.all(names.map(async (name): Promise<[string, string]> => [`assets/${name}`, await readFile(join(folder, name), "utf8")]));
 }
 
-/** Adds the first line of generated files where Vite does not. */
+function read(path: string): string {
+  return readFileSync(join(ROOT, path), "utf8");
+}
+
+/** Adds the first line of generated files, and the notices that Vite's list of licences lacks. */
 function labelled(path: string, content: string): string {
+  if (path === "licenses.txt") return [`# ${BANNER}`, content, ...NOTICES.map(read)].join("\n\n").replaceAll("\r", "");
+  if (path.endsWith(".js")) return `// ${BANNER}\n${content}`;
   if (path.endsWith(".css")) return `/* ${BANNER} */\n${content}`;
   return path.endsWith(".html") ? content.replace("<!doctype html>\n", `<!doctype html>\n<!-- ${BANNER} -->\n`) : content;
 }

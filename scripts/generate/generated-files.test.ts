@@ -11,7 +11,8 @@ import { generatedFiles, ROOT } from "./test/repository-copy.ts";
 const FILES = await generatedFiles(ROOT);
 const SOURCES = FILES.filter((path) => /\.([jt]s|py)$/.test(path));
 const read = (path: string) => readFileSync(join(ROOT, path), "utf8");
-const READABLE = FILES.filter((path) => /\.(md|html|css|svg)$/.test(path));
+const TEXTS = FILES.filter((path) => !path.endsWith(".woff2"));
+const READABLE = FILES.filter((path) => /\.(md|html|css|svg|txt)$/.test(path));
 const BANNER = /^(?:<!doctype html>\n)?(?:\/\/|#|<!--|\/\*) Generated from (\S+) by `npm run generate`\. Do not edit\.(?: -->| \*\/)?\n/;
 /**
  * Texts of the spec's examples, which look like paths or times but do not come from this machine. Documents contain them, also as
@@ -34,8 +35,8 @@ function withoutExamples(text: string): string {
     .replaceAll(/(?:"|&quot;)((?:\/|\d)[^"&\n]*)(?:"|&quot;)/g, (quoted, inner: string) => (SHOWN.has(inner) ? "" : quoted));
 }
 
-test("generated files are source code, JSON, pages, and nothing else", () => {
-  expect(FILES.filter((path) => !/\.(ts|js|json|py|md|html|css|svg)$/.test(path))).toEqual([]);
+test("generated files are source code, JSON, pages, fonts, and nothing else", () => {
+  expect(FILES.filter((path) => !/\.(ts|js|json|py|md|html|css|svg|txt|woff2)$/.test(path))).toEqual([]);
   expect(SOURCES.length).toBeGreaterThan(20);
   expect(READABLE.length).toBeGreaterThan(40);
 });
@@ -46,7 +47,7 @@ test.each([...SOURCES, ...READABLE])("%s says in its first line what it came fro
   expect(globSync(source, { cwd: ROOT })).not.toEqual([]);
 });
 
-test.each(FILES)("%s holds nothing of the machine that it was made on, and no time", (path) => {
+test.each(TEXTS)("%s holds nothing of the machine that it was made on, and no time", (path) => {
   const text = withoutExamples(read(path));
   for (const trace of [ROOT.replace(/\/$/, ""), homedir(), tmpdir(), `${hostname()}.`, `/${userInfo().username}/`, "file://"]) {
     expect(text.includes(trace) ? trace : null).toBeNull();
@@ -55,7 +56,7 @@ test.each(FILES)("%s holds nothing of the machine that it was made on, and no ti
   expect(text).not.toMatch(/\b20\d\d-\d\d-\d\dT\d\d:/);
 });
 
-test.each(FILES)("%s ends with one line break and has no other kind of line end", (path) => {
+test.each(TEXTS)("%s ends with one line break and has no other kind of line end", (path) => {
   expect(read(path)).toMatch(/[^\n]\n$/);
   expect(read(path)).not.toContain("\r");
 });
@@ -63,7 +64,12 @@ test.each(FILES)("%s ends with one line break and has no other kind of line end"
 test("the manifest lists every other generated file with its hash", () => {
   const manifest = JSON.parse(read("generated/manifest.json")) as { files: Record<string, string> };
   const others = FILES.filter((path) => path !== "generated/manifest.json");
-  const hashes = others.map((path): [string, string] => [path, createHash("sha256").update(read(path)).digest("hex")]);
+  const hashes = others.map((path): [string, string] => [
+    path,
+    createHash("sha256")
+      .update(readFileSync(join(ROOT, path)))
+      .digest("hex"),
+  ]);
   expect(manifest.files).toEqual(Object.fromEntries(hashes));
 });
 

@@ -16,7 +16,7 @@ import { basicOpenApi } from "./openapi-basic.ts";
 import { type ExampleSource, withDetails } from "./openapi-details.ts";
 import { correctOpenApi30 } from "./openapi-previous.ts";
 import { withDiscriminators } from "./openapi-unions.ts";
-import { differences, writeFiles } from "./output.ts";
+import { type Content, differences, writeFiles } from "./output.ts";
 import { emitPython } from "./python.ts";
 import { emitReference } from "./reference/emit.ts";
 import { emitSdk } from "./sdk.ts";
@@ -52,13 +52,13 @@ if (process.argv.includes("--check")) {
 }
 
 /** Adds the generated pages of the manual. They come from code that may import generated files, so those have to be current first. */
-async function withManual(generated: Map<string, string>): Promise<Map<string, string>> {
+async function withManual(generated: Map<string, Content>): Promise<Map<string, Content>> {
   const { emitManual } = await import("./manual.ts");
-  return new Map([...generated, ...emitManual(JSON.parse(generated.get("generated/protocol.json") ?? "") as ProtocolDocument)]);
+  return new Map([...generated, ...emitManual(JSON.parse(String(generated.get("generated/protocol.json"))) as ProtocolDocument)]);
 }
 
 /** Generates all files. Returns their contents by path relative to the repository. */
-async function generate(): Promise<Map<string, string>> {
+async function generate(): Promise<Map<string, Content>> {
   const document: ProtocolDocument = { protocols: [] };
   const generated = new Map<string, string>();
   const examplesOf = new Map<string, ExampleSource>();
@@ -112,9 +112,8 @@ async function generate(): Promise<Map<string, string>> {
   for (const [path, content] of emitSdk(document)) generated.set(path, content);
   for (const [path, content] of emitConcordanceClient(document)) generated.set(path, content);
   for (const [path, content] of emitPython(document)) generated.set(path, content);
-  for (const [path, content] of await emitConsole(generated)) generated.set(path, content);
-  generated.set("generated/manifest.json", json(await manifestOf(ROOT, generated)));
-  return generated;
+  const all = new Map<string, Content>([...generated, ...(await emitConsole(generated))]);
+  return all.set("generated/manifest.json", json(await manifestOf(ROOT, all)));
 }
 
 function socketOf(protocol: ProtocolModel, name: string): SocketModel {

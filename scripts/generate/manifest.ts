@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join, relative } from "node:path";
+import type { Content } from "./output.ts";
 
 /** Examples that appear in generated documents. */
 export const SHOWN_EXAMPLES = /^spec\/examples\/(concordance\/|JournalData\/)?\w+\/valid-(full|minimal)\.json$/;
@@ -9,7 +10,7 @@ export const SHOWN_EXAMPLES = /^spec\/examples\/(concordance\/|JournalData\/)?\w
 const IRRELEVANT = /[.-]test\.|\/test\/|\.md$|^spec\/protocol\/(dist|node_modules)\//;
 
 /** Returns the hashes of the generator's inputs and of its output, which show the cause of a difference. */
-export async function manifestOf(root: string, generated: ReadonlyMap<string, string>): Promise<Record<string, unknown>> {
+export async function manifestOf(root: string, generated: ReadonlyMap<string, Content>): Promise<Record<string, unknown>> {
   return {
     generatedBy: "npm run generate",
     spec: await hashOf(root, ["spec"], (path) => /\.tsp$|^spec\/gateway\/.+\.js$/.test(path) || SHOWN_EXAMPLES.test(path)),
@@ -33,6 +34,6 @@ async function hashOf(root: string, folders: readonly string[], include: (path: 
   return hash.digest("hex");
 }
 
-function sha256(content: string): string {
+function sha256(content: Content): string {
   return createHash("sha256").update(content).digest("hex");
 }

@@ -12,11 +12,14 @@ const OWNED = [
   "clients/python/src/diminuendo/_generated",
 ];
 
+/** Content of a generated file. Only fonts are binary. */
+export type Content = string | Uint8Array;
+
 /** Writes changed files and removes obsolete ones. Returns their number. */
-export async function writeFiles(root: string, files: Map<string, string>): Promise<number> {
+export async function writeFiles(root: string, files: ReadonlyMap<string, Content>): Promise<number> {
   let changed = 0;
   for (const [path, content] of files) {
-    if ((await readOrNull(join(root, path))) === content) continue;
+    if ((await readOrNull(join(root, path)))?.equals(Buffer.from(content))) continue;
     await mkdir(dirname(join(root, path)), { recursive: true });
     await writeFile(join(root, path), content);
     changed++;
@@ -29,17 +32,17 @@ export async function writeFiles(root: string, files: Map<string, string>): Prom
 }
 
 /** Lists the changes that `writeFiles` would make, one line each. */
-export async function differences(root: string, files: Map<string, string>): Promise<string[]> {
+export async function differences(root: string, files: ReadonlyMap<string, Content>): Promise<string[]> {
   const found: string[] = [];
   for (const [path, content] of files) {
     const present = await readOrNull(join(root, path));
     if (present === null) found.push(`missing: ${path}`);
-    else if (present !== content) found.push(`differs: ${path}`);
+    else if (!present.equals(Buffer.from(content))) found.push(`differs: ${path}`);
   }
   return [...found, ...(await strays(root, files)).map((path) => `no longer generated: ${path}`)];
 }
 
-async function strays(root: string, files: Map<string, string>): Promise<string[]> {
+async function strays(root: string, files: ReadonlyMap<string, Content>): Promise<string[]> {
   const present = await Promise.all(OWNED.map((folder) => filesBelow(root, folder)));
   return present.flat().filter((path) => !files.has(path));
 }
@@ -54,8 +57,8 @@ async function filesBelow(root: string, folder: string): Promise<string[]> {
     .map((entry) => relative(root, join(entry.parentPath, entry.name)).replaceAll("\\", "/"));
 }
 
-async function readOrNull(path: string): Promise<string | null> {
-  return readFile(path, "utf8").catch((error: NodeJS.ErrnoException) => {
+async function readOrNull(path: string): Promise<Buffer | null> {
+  return readFile(path).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return null;
     throw error;
   });

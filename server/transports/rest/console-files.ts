@@ -23,6 +23,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   js: "text/javascript; charset=utf-8",
   json: "application/manifest+json; charset=utf-8",
   svg: "image/svg+xml",
+  woff2: "font/woff2",
 };
 /** Start of the addresses within the page. */
 const ADDRESS = /(?<=\s[\w-]+=")\/(?!\/)/g;

@@ -59,7 +59,7 @@ function Steps({ run, onChanged }: { run: RecordedRun; onChanged: () => void }):
   if (steps.length === 0) {
     return (
       <section>
-        {answer !== undefined && <Markdown text={answer} />}
+        {answer !== undefined && <Markdown text={answer} sessionId={sessionId} />}
         {sessionId !== undefined && (
           <Link to={{ page: "conversation", sessionId }} class="button">
             {text.openSession}

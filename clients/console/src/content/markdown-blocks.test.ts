@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Blocks, readMarkdown } from "./markdown-blocks.ts";
+import { type Blocks, footnotesOf, readMarkdown } from "./markdown-blocks.ts";
 
 const PARTS = [
   "# Title",
@@ -18,6 +18,12 @@ const PARTS = [
   "**bold",
   "**",
   "    code",
+  "$$",
+  "\\[",
+  "\\]",
+  "x^2",
+  "[^1]: ",
+  "> [!NOTE]",
 ];
 
 test("a text that arrives in pieces is read like the whole one", () => {
@@ -46,4 +52,16 @@ test("blocks that more text cannot change keep their identity", () => {
   expect(after.tokens[0]).toBe(before.tokens[0]);
   expect(after.tokens[2]).toBe(before.tokens[2]);
   expect(after.tokens.map(({ raw }) => raw).join("")).toBe("# One\n\ntwo\n\nthree\n\nfour\n\nfive");
+});
+
+test("a definition that arrives later completes an earlier link, and an earlier one a later link", () => {
+  const start = "[one][1]\n\na\n\nb\n\nc\n\n";
+  const defined = readMarkdown(`${start}[1]: https://example.com\n\nd\n\ne\n\nf`, readMarkdown(start, null));
+  const { tokens } = readMarkdown(`${defined.text} [two][1]`, defined);
+  expect([tokens[0], tokens.at(-1)]).toMatchObject([{ tokens: [{ type: "link" }] }, { tokens: [{ type: "text" }, { type: "link" }] }]);
+});
+
+test("footnotes are ordered by their first reference, and none is dropped", () => {
+  const text = "- a[^B]\n\n| b[^a] c[^b] |\n|---|\n\n[^unused]: One\n[^a]: Two\n[^b]: Three";
+  expect(footnotesOf(readMarkdown(text, null)).map(({ label }) => label)).toEqual(["b", "a", "unused"]);
 });

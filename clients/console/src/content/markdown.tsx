@@ -1,24 +1,51 @@
 import type { Token, Tokens } from "marked";
 import type { ComponentChildren, JSX } from "preact";
-import { useRef } from "preact/hooks";
+import { useMemo, useRef } from "preact/hooks";
+import { markdownText } from "../texts/markdown.ts";
 import { memo } from "../ui/memo.ts";
+import { Alert } from "./alert.tsx";
 import { CodeBlock } from "./code-block.tsx";
+import { Diagram } from "./diagram.tsx";
 import { withoutEntities } from "./entities.ts";
-import { type Blocks, readMarkdown } from "./markdown-blocks.ts";
+import { Footnote, FootnoteLabels, FootnoteReference } from "./footnotes.tsx";
+import { Formula } from "./formula.tsx";
+import { type Blocks, footnotesOf, readMarkdown } from "./markdown-blocks.ts";
+import type { AlertToken, FootnoteToken, FormulaToken } from "./markdown-lexer.ts";
+import { MarkdownImage, MarkdownLink, type Origin, OriginContext } from "./markdown-link.tsx";
+import "../styles/markdown.css";
 
-/** Addresses that a link may lead to. */
-const SAFE = /^(https?:|mailto:)/i;
+const FRONT_MATTER = /^---\r?\n([\w-]+:.*?)\r?\n---(?=\r?\n|$)/s;
+/** Code that names a line of a file in a folder, such as `src/cart.js:33`. */
+const POSITION = /^[^\s:*]*\/[^\s:*/]+\.[a-z]\w*:\d+(?:[:-]\d+)?$/i;
+const LINE_BREAK = /^<br ?\/?>$/i;
 
 /** Markdown as elements. No text becomes HTML, so there is nothing to sanitise. */
-export const Markdown = memo(({ text }: { text: string }) => {
+export const Markdown = memo(({ text, sessionId, path }: Origin & { text: string }) => {
   const blocks = useRef<Blocks | null>(null);
-  blocks.current = readMarkdown(text, blocks.current);
+  const isFile = path !== undefined;
+  blocks.current = readMarkdown(isFile ? text.replace(FRONT_MATTER, "````yaml\n$1\n````") : text, blocks.current, !isFile);
+  const origin = useMemo(() => ({ sessionId, path }), [sessionId, path]);
+  const footnotes = footnotesOf(blocks.current);
+  const labels = footnotes.map(({ label }) => label).join(" ");
   return (
-    <div class="prose">
-      {blocks.current.tokens.map((token, index) => (
-        <Block key={index} token={token} />
-      ))}
-    </div>
+    <OriginContext.Provider value={origin}>
+      <FootnoteLabels.Provider value={useMemo(() => labels.split(" "), [labels])}>
+        <div class="prose">
+          {blocks.current.tokens.map((token, index) => (
+            <Block key={index} token={token} />
+          ))}
+          {footnotes.length > 0 && (
+            <ol class="footnotes" aria-label={markdownText.footnotes} dir="auto">
+              {footnotes.map(({ label, tokens }, index) => (
+                <Footnote key={index} label={label} number={index + 1}>
+                  {blocksOf(tokens)}
+                </Footnote>
+              ))}
+            </ol>
+          )}
+        </div>
+      </FootnoteLabels.Provider>
+    </OriginContext.Provider>
   );
 });
 
@@ -28,6 +55,7 @@ function block(token: Token): ComponentChildren {
   switch (token.type) {
     case "space":
     case "def":
+    case "footnote":
       return null;
     case "heading": {
       // Turns and tools have the levels above.
@@ -42,11 +70,12 @@ function block(token: Token): ComponentChildren {
       return <p dir="auto">{inline(token.tokens)}</p>;
     case "text":
       return token.tokens === undefined ? withoutEntities((token as Tokens.Text).text) : inline(token.tokens);
-    case "code": {
-      const { text, lang = "", raw, codeBlockStyle } = token as Tokens.Code;
-      const isComplete = codeBlockStyle === "indented" || /\n\s*(`{3,}|~{3,})\s*$/.test(raw);
-      return <CodeBlock code={text} language={lang.split(/\s/, 1)[0] ?? ""} isComplete={isComplete} />;
-    }
+    case "code":
+      return code(token as Tokens.Code);
+    case "formula":
+      return formula(token as FormulaToken);
+    case "alert":
+      return <Alert kind={(token as AlertToken).kind}>{blocksOf(token.tokens)}</Alert>;
     case "blockquote":
       return <blockquote dir="auto">{blocksOf(token.tokens)}</blockquote>;
     case "list":
@@ -83,7 +112,9 @@ function list({ ordered, start, items, loose }: Tokens.List): JSX.Element {
 function table({ header, rows }: Tokens.Table): JSX.Element {
   const cell = ({ tokens, align, header: isHeader }: Tokens.TableCell) => {
     const Cell = isHeader ? "th" : "td";
-    return <Cell class={align ?? undefined}>{inline(tokens)}</Cell>;
+    // A cell has no other way to break a line.
+    const content = tokens.map((token) => (token.type === "html" && LINE_BREAK.test(token.raw) ? { type: "br", raw: token.raw } : token));
+    return <Cell class={align ?? undefined}>{inline(content)}</Cell>;
   };
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls sideways has to take the focus
@@ -111,8 +142,15 @@ function inline(tokens: readonly Token[] = []): ComponentChildren {
         return <em>{inline(token.tokens)}</em>;
       case "del":
         return <del>{inline(token.tokens)}</del>;
-      case "codespan":
-        return <code>{(token as Tokens.Codespan).text}</code>;
+      case "codespan": {
+        const { text } = token as Tokens.Codespan;
+        const element = <code>{text}</code>;
+        return POSITION.test(text) ? <MarkdownLink address={text}>{element}</MarkdownLink> : element;
+      }
+      case "formula":
+        return formula(token as FormulaToken);
+      case "footnoteReference":
+        return <FootnoteReference token={token as FootnoteToken} />;
       case "br":
         return <br />;
       case "checkbox":
@@ -132,14 +170,21 @@ function inline(tokens: readonly Token[] = []): ComponentChildren {
   });
 }
 
-/** Images are links, too: loading them would reveal to others that the text is being read. */
-function link({ href, title, tokens, text }: Tokens.Link | Tokens.Image): ComponentChildren {
-  const address = withoutEntities(href);
-  const content = tokens.length > 0 ? inline(tokens) : text || address;
-  if (!SAFE.test(address)) return <span title={address}>{content}</span>;
-  return (
-    <a href={address} title={title ?? undefined} target="_blank" rel="noreferrer">
-      {content}
-    </a>
-  );
+function code({ text, lang = "", raw, codeBlockStyle }: Tokens.Code): JSX.Element {
+  const isComplete = codeBlockStyle === "indented" || /\n\s*(`{3,}|~{3,})\s*$/.test(raw);
+  const [language = ""] = lang.split(/\s/, 1);
+  const kind = isComplete ? language.toLowerCase() : "";
+  if (kind === "math") return <Formula raw={text} tex={text.replace(/^\s*\$\$(.*)\$\$\s*$/s, "$1")} isDisplay={true} />;
+  if (kind === "mermaid") return <Diagram source={text} />;
+  return <CodeBlock code={text} language={language} isComplete={isComplete} />;
+}
+
+function formula({ raw, tex, isDisplay }: FormulaToken): JSX.Element {
+  return <Formula raw={raw} tex={tex} isDisplay={isDisplay} />;
+}
+
+function link({ type, href, title, tokens, text }: Tokens.Link | Tokens.Image): JSX.Element {
+  const properties = { address: withoutEntities(href), title: title || undefined };
+  if (type === "image") return <MarkdownImage {...properties} description={withoutEntities(text)} />;
+  return <MarkdownLink {...properties}>{tokens.length > 0 ? inline(tokens) : properties.address}</MarkdownLink>;
 }

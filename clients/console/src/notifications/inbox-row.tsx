@@ -43,7 +43,7 @@ export function InboxRow({ item, onArchive }: { item: InboxEntry; onArchive: () 
           </span>
         </header>
         {kind === "report" ? (
-          <Markdown text={item.text} />
+          <Markdown text={item.text} sessionId={sessionId} />
         ) : (
           <p class="inbox-text" dir="auto">
             {visibleText(item.text)}
