@@ -26,7 +26,7 @@ test("a session shows the work of a sub-agent, a notice, an exceeded limit, the 
   agents.context?.titleChanged?.("Login repair");
   complete();
 
-  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${sessionId}`);
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${sessionId}/plan`);
   await page.getByRole("heading", { name: "Login repair", level: 1 }).waitFor();
   await page.getByText("50,000 of 200,000 tokens").waitFor();
   await page.getByText("The usage limit is near: It resets at noon.").waitFor();

@@ -1,4 +1,4 @@
-import { writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import type { Session } from "#sdk";
@@ -27,6 +27,8 @@ test("comments on lines survive a reload and a change of the file, and go with t
   await change(`${HEAD}sum += price * quantity;\n`);
   await page.locator(".added mark", { hasText: "* quantity" }).waitFor();
   await page.locator(".diff-row .hljs-keyword").first().waitFor();
+  const [download] = await Promise.all([page.waitForEvent("download"), button("Download cart.js").click()]);
+  expect(await readFile(await download.path(), "utf8")).toBe(`${HEAD}sum += price * quantity;\n`);
   await button("27 unchanged lines").click();
   await page.getByRole("radio", { name: "Split" }).check();
   await button("Line 30: comment").press("ArrowDown");
@@ -55,7 +57,6 @@ test("comments on lines survive a reload and a change of the file, and go with t
   await expectNoOverflow(page);
   expect(await findings(page)).toEqual([]);
   await page.getByRole("link", { name: "Write it" }).tap();
-  await page.locator(".composer textarea").fill("Go");
   await button("Send").tap();
   await page.locator(".comment-chips").waitFor({ state: "detached" });
   expect(await page.locator(".prompt").textContent()).toContain(

@@ -14,7 +14,7 @@ import { rewinding } from "../gateway/rewinding.ts";
 import { runAgain } from "../gateway/run-again.ts";
 import { sessions } from "../gateway/sessions.ts";
 import { announce } from "../page/announce.ts";
-import { sendWithComments } from "../page/line-comments.ts";
+import { pendingComments, sendWithComments } from "../page/line-comments.ts";
 import { attempt } from "../page/problems.ts";
 import { isStepping, open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
@@ -212,7 +212,6 @@ function Dock({ opened, view, isArchived, isForeign }: DockProps): JSX.Element {
       {view?.plan != null && isWorking && <PlanStrip entries={view.plan.entries} onOpen={() => open({ page: "plan", sessionId })} />}
       {view !== null && <RequestDock view={view} />}
       {view !== null && <QueueList sessionId={sessionId} queue={view.queue} />}
-      <CommentChips sessionId={sessionId} />
       {isArchived ? (
         <ArchivedNote sessionId={sessionId} />
       ) : !may("session:write") ? (
@@ -227,6 +226,8 @@ function Dock({ opened, view, isArchived, isForeign }: DockProps): JSX.Element {
           findFiles={findInWorkspace(sessionId)}
           commands={view?.commands ?? []}
           onSend={send}
+          above={<CommentChips sessionId={sessionId} />}
+          hasContent={pendingComments(sessionId).length > 0}
           autoFocus={!isStepping && (view?.requests ?? []).length === 0}
           {...(isWorking ? { onStop: stop } : {})}
         >

@@ -41,7 +41,12 @@ export const Row = memo(({ sessionId, line, right, partner, isSplit, colours, is
     const own = kind === "removed" ? "old" : "new";
     const numbers = (
       <>
-        {side !== "new" && <span>{kind !== "added" && shown.old}</span>}
+        {/* A line is named by one number. The style sheet draws the other one. */}
+        {side === "both" && kind === "same" ? (
+          <span data-number={shown.old} />
+        ) : (
+          side !== "new" && <span>{kind !== "added" && shown.old}</span>
+        )}
         {side !== "old" && <span>{kind !== "removed" && shown.new}</span>}
       </>
     );

@@ -1,11 +1,14 @@
+import Download from "lucide/dist/esm/icons/download.mjs";
 import type { ComponentChildren, JSX, RefObject } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { Counts } from "../content/counts.tsx";
 import { visibleText } from "../content/visible-text.tsx";
+import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
 import { editedComment, shownComments } from "../page/line-comments.ts";
+import { attempt } from "../page/problems.ts";
 import { stored } from "../page/stored.ts";
 import { diffText as text } from "../texts/diff.ts";
-import { Icon } from "../ui/icon.tsx";
+import { Drawing, Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { isSplit } from "./changes-frame.tsx";
 import { DetachedComments } from "./comment-card.tsx";
@@ -86,6 +89,17 @@ export function FileSection({ sessionId, path, element, lines, version, mayChang
           >
             <Icon name="edit" size={14} />
           </Link>
+        )}
+        {isFile && (
+          <button
+            type="button"
+            class="icon-button"
+            aria-label={text.downloadFile(path)}
+            title={text.downloadFile(path)}
+            onClick={() => attempt(downloadWorkspaceFile(sessionId, path))}
+          >
+            <Drawing node={Download} size={14} />
+          </button>
         )}
         <label class="check">
           <input

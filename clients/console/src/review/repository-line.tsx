@@ -23,7 +23,8 @@ export function RepositoryLine({ session, view }: { session: Session; view: Sess
   return (
     <>
       <span class="soft cut place" title={branch}>
-        {name} <GitIcon name="branch" size={13} /> {branch}
+        {name} <span class="unseen">· </span>
+        <GitIcon name="branch" size={13} /> {branch}
         {origin.ref !== undefined && origin.ref !== branch && ` ${text.intoBranch(origin.ref)}`}
       </span>
       {session.pullRequest !== undefined && <PullRequestLink pullRequest={session.pullRequest} />}
