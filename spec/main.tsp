@@ -59,6 +59,7 @@ import "./rest/agents.tsp";
 import "./rest/agent-sign-ins.tsp";
 import "./rest/mcp-servers.tsp";
 import "./rest/me.tsp";
+import "./rest/users.tsp";
 import "./rest/notifications.tsp";
 import "./rest/inbox.tsp";
 import "./rest/settings.tsp";

@@ -11,6 +11,7 @@ import { connectionOf } from "./logins.ts";
 import { readMcpConfig } from "./mcp-config.ts";
 import { type ChatOptions, readOptions } from "./options.ts";
 import { styleOf } from "./output.ts";
+import { findSession, latestSession } from "./session-reference.ts";
 import { readSource } from "./source.ts";
 import { Terminal } from "./terminal.ts";
 
@@ -58,9 +59,11 @@ async function optionsOrUsage(): Promise<ChatOptions | number> {
 }
 
 async function enter(client: DiminuendoClient, options: ChatOptions): Promise<JoinedSession> {
-  const { sessionId, agentType, name, repository, settings } = options;
-  if (sessionId !== null) {
-    if (settings !== undefined) await clientsOf(options).rest.sessionSettings.update({ sessionId, body: settings });
+  const { sessionId: given, continues, agentType, name, repository, settings } = options;
+  if (given !== null || continues) {
+    const { rest } = clientsOf(options);
+    const sessionId = await (given === null ? latestSession(rest) : findSession(rest, given));
+    if (settings !== undefined) await rest.sessionSettings.update({ sessionId, body: settings });
     return client.join(sessionId);
   }
   const { session } = await client.createSession({
@@ -78,7 +81,7 @@ async function talk(
   client: DiminuendoClient,
   session: JoinedSession,
   identity: Identity,
-  { url, token, sessionId }: ChatOptions,
+  { url, token, sessionId, continues = false }: ChatOptions,
 ): Promise<boolean> {
   const style = styleOf(process.stdout);
   const terminal = new Terminal(process.stdin, process.stdout, {
@@ -91,8 +94,9 @@ async function talk(
   const conversation = new Conversation(client, session, terminal, style, previewRewind);
   const interrupt = () => conversation.interrupt();
   process.on("SIGINT", interrupt);
+  process.once("exit", () => terminal.close());
   terminal.print(`${heading(session.snapshot.session, url, identity, style)}\n`);
-  conversation.start({ isJoined: sessionId !== null });
+  conversation.start({ isJoined: sessionId !== null || continues });
   const succeeded = await conversation.over;
   terminal.close();
   process.off("SIGINT", interrupt);

@@ -4,7 +4,7 @@ import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts"
 import { checkUrl, UsageError } from "./arguments.ts";
 import { type CommandLine, readCommandLine } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
-import { helpHint, helpOf, helpOfAll } from "./help.ts";
+import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
 
 const ID = "126cc517-ba80-4473-b59d-b0de11420f13";
 
@@ -42,6 +42,7 @@ test.each([
   ["sessions export", [ID, "--format", "pdf"], /--format must be one of markdown, jsonl/],
   ["sessions show", ["s"], /SESSION must be the ID of a session/],
   ["run", ["x", "--session", `${ID}0`], /--session must be the ID of a session/],
+  ["sessions show", [ID.slice(0, 3)], /at least its first 4 characters/],
   ["completion", ["tcsh"], /SHELL must be one of bash, zsh, fish/],
 ])("%s %j is rejected", (name, args, message) => {
   expect(() => read(name, ...args)).toThrow(UsageError);
@@ -64,6 +65,14 @@ test("help lists every command, and every option of each", () => {
   }
   expect(helpOfAll("sessions")).toMatch(/^ {2}list {2}/m);
   expect(helpOfAll("sessions")).not.toContain("chat");
+});
+
+test("the first help fits a screen, and names the first word of every command", () => {
+  const lines = overview().split("\n");
+  expect(lines.length).toBeLessThanOrEqual(24);
+  expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
+  const named = lines.slice(1, -4).flatMap((line) => (line.startsWith("    ") ? line.match(/[\w-]+/g) : line.match(/(?<=^ {2})\S+/)) ?? []);
+  expect(new Set(named)).toEqual(new Set(COMMANDS.map(({ name }) => name.split(" ")[0])));
 });
 
 test("help fits narrow terminals and loses no word", () => {

@@ -1,7 +1,6 @@
 import { parseArgs } from "node:util";
 import { type Option, type Options, UsageError } from "./arguments.ts";
-
-const SESSION_ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
+import { checkSessionReference } from "./session-reference.ts";
 
 /** An argument of a command. */
 export interface Argument extends Pick<Option, "choices" | "isSession"> {
@@ -45,6 +44,19 @@ export function readCommandLine(
   } as CommandLine;
 }
 
+/** Replaces each short ID of a session in a command line by the whole one. */
+export async function withSessionIds(
+  { options, arguments: known = [] }: { readonly options: Options; readonly arguments?: readonly Argument[] },
+  line: CommandLine,
+  find: (text: string) => Promise<string>,
+): Promise<CommandLine> {
+  const resolved = async (definition: Pick<Option, "isSession"> | undefined, value: unknown) =>
+    definition?.isSession && typeof value === "string" && value !== "" ? find(value) : value;
+  const args = await Promise.all(line.args.map((value, index) => resolved(known[index], value)));
+  const values = Object.entries(line.options).map(async ([name, value]) => [name, await resolved(options[name], value)]);
+  return { args, options: Object.fromEntries(await Promise.all(values)) } as CommandLine;
+}
+
 function parsed(words: readonly string[], options: Options, allowPositionals: boolean) {
   try {
     return parseArgs({ args: [...words], options, allowPositionals });
@@ -69,7 +81,5 @@ function checkArgument(argument: Argument, value: string | undefined): void {
 
 function checkValue(name: string, { choices, isSession = false }: Pick<Option, "choices" | "isSession">, value: string): void {
   if (choices !== undefined && !choices.includes(value)) throw new UsageError(`${name} must be one of ${choices.join(", ")}.`);
-  if (isSession && !SESSION_ID.test(value)) {
-    throw new UsageError(`${name} must be the ID of a session. diminuendo sessions list shows them.`);
-  }
+  if (isSession) checkSessionReference(name, value);
 }

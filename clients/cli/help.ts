@@ -5,6 +5,42 @@ import { EXIT_MEANINGS } from "./exit-codes.ts";
 /** Columns that a description has at least. In narrower terminals, it begins below its subject. */
 const MIN_COLUMNS = 30;
 
+/** Width of the overview, unless the terminal is narrower. */
+const OVERVIEW_COLUMNS = 80;
+
+/** Commands and groups that the overview explains. It only names the others. */
+const COMMON_COMMANDS = [
+  ["start", "start a gateway, with its web console"],
+  ["chat", "talk to an agent in the terminal"],
+  ["run", "run one turn, and print what the agent answers"],
+  ["sessions", "list, review, commit, fork and rewind sessions"],
+  ["repositories", "register the repositories that sessions work on"],
+  ["agents", "list the agents, and check them"],
+  ["login", "sign in to a gateway"],
+  ["acp", "connect an editor to the gateway"],
+] as const;
+
+/** Returns the help that fits a screen of 80 columns and 24 lines. Pure. @param columns columns of the terminal */
+export function overview(columns = OVERVIEW_COLUMNS): string {
+  const width = Math.min(columns || OVERVIEW_COLUMNS, OVERVIEW_COLUMNS);
+  const words = new Set(COMMANDS.map(({ name }) => name.replace(/ .*/, "")));
+  for (const [name] of COMMON_COMMANDS) words.delete(name);
+  const more = [
+    ["diminuendo", "in a git repository: open it in the web console"],
+    ["diminuendo help COMMAND", "options of a command, with an example"],
+    ["diminuendo --help --all", "all commands, and the exit codes"],
+  ] as const;
+  return `Usage: diminuendo COMMAND [options]
+
+${rows(COMMON_COMMANDS, width)}
+
+More commands:
+    ${wrap([...words].sort().join(", "), width - 4).join("\n    ")}
+
+${rows(more, width)}
+`;
+}
+
 /** Returns the help of all commands, or of those whose name begins with a word. Pure. @param width columns of the terminal */
 export function helpOfAll(group = "", width = Number.POSITIVE_INFINITY): string {
   const commands = COMMANDS.filter(({ name }) => group === "" || name.startsWith(`${group} `));

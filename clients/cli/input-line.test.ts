@@ -36,3 +36,10 @@ test("every command that help lists is one", () => {
   expect(commands.length).toBe(8);
   for (const command of commands) expect(readLine(`${command} something`).kind).toBe(command.slice(1));
 });
+
+test.each(["/usr/bin/make: error\nStop.", "// One\n// Two", "  indented\nnot", "/quit\nnow"])(
+  "the pasted lines %j are sent as they are",
+  (text) => {
+    expect(readLine(`\n${text}\n`)).toEqual({ kind: "say", text });
+  },
+);

@@ -25,6 +25,8 @@ const LEAVING = /^(exit|quit)$/i;
 export function readLine(line: string): InputLine {
   const text = line.trim();
   if (text === "") return { kind: "nothing" };
+  // Pasted lines may begin with a path, a comment or indentation.
+  if (text.includes("\n") && !/^\/steer\s/.test(text)) return { kind: "say", text: line.replace(/^\s*\n/, "").trimEnd() };
   if (LEAVING.test(text)) return { kind: "quit" };
   if (!text.startsWith("/")) return { kind: "say", text };
   if (text.startsWith("//")) return { kind: "say", text: text.slice(1) };

@@ -1,4 +1,5 @@
 import type { FileContent, FileEntry, HistoryMessage, Identity, Session } from "#sdk";
+import { shortId } from "./session-reference.ts";
 import { harmless, oneLine, type Style } from "./style.ts";
 
 const NAME_LENGTH = 200;
@@ -56,7 +57,7 @@ export function sessions(all: readonly Session[], currentId: string, style: Styl
   return all
     .map(({ id, name, agentType, status }) => {
       const title = oneLine(name, NAME_LENGTH);
-      return `${id === currentId ? style("green", "*") : " "} ${id}  ${status.padEnd(12)}  ${agentType.padEnd(14)}  ${title}`;
+      return `${id === currentId ? style("green", "*") : " "} ${shortId(id)}  ${status.padEnd(12)}  ${agentType.padEnd(14)}  ${title}`;
     })
     .join("\n");
 }

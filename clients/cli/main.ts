@@ -1,16 +1,23 @@
 import { checkUrl, gatewayOf, UsageError } from "./arguments.ts";
 import { type Command, groupsOf } from "./command.ts";
-import { type CommandLine, readCommandLine } from "./command-line.ts";
+import { type CommandLine, readCommandLine, withSessionIds } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
-import { helpHint, helpOf, helpOfAll } from "./help.ts";
+import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
 import { userDataFolder, withLocalGateway, workingTreeOf } from "./local-gateway.ts";
 import { endAfter, printResult } from "./output.ts";
+import { findSession } from "./session-reference.ts";
 
 const HELP_WORDS: readonly string[] = ["--help", "-h", "help"];
 
 /** The program that `diminuendo.js` runs next; null if the command is done. */
-export const next = await main(process.argv.slice(2));
+export const next = await main(withHelpLast(process.argv.slice(2)));
+
+/** Turns `help sessions list` into `sessions list --help`. */
+function withHelpLast(args: readonly string[]): readonly string[] {
+  const [first, second = "-"] = args;
+  return first === "help" && !second.startsWith("-") ? [...args.slice(1), "--help"] : args;
+}
 
 async function main(args: readonly string[]): Promise<string | null> {
   const repository = args.length === 0 && process.stdin.isTTY && process.stdout.isTTY ? workingTreeOf(process.cwd()) : null;
@@ -50,8 +57,9 @@ async function run(command: Command, line: CommandLine): Promise<ExitCode> {
   if (usesGateway) checkUrl(gateway.url);
   try {
     // Loading the SDK takes longer than everything else, so only commands that use a gateway do it.
-    const clients = usesGateway ? (await import("./clients.ts")).clientsOf(gateway) : {};
-    const result = (await command.run?.(Object.assign(clients, line, { commands: COMMANDS }))) ?? {};
+    const clients = usesGateway ? (await import("./clients.ts")).clientsOf(gateway) : null;
+    const input = clients === null ? line : await withSessionIds(command, line, (text) => findSession(clients.rest, text));
+    const result = (await command.run?.(Object.assign(clients ?? {}, input, { commands: COMMANDS }))) ?? {};
     printResult(result, Boolean(line.options["json"]));
     return result.exitCode ?? EXIT.done;
   } catch (error) {
@@ -68,12 +76,13 @@ function helpWithout(args: readonly string[]): ExitCode {
   const groups = args.map((_, index) => args.slice(0, index + 1).join(" "));
   const group = groups.findLast((words) => groupsOf(COMMANDS).includes(words)) ?? "";
   const unknown = args[group === "" ? 0 : group.split(" ").length] ?? "";
+  const help = (width: number | undefined) => (group === "" && !args.includes("--all") ? overview(width) : helpOfAll(group, width));
   if (HELP_WORDS.includes(unknown)) {
-    process.stdout.write(helpOfAll(group, process.stdout.columns));
+    process.stdout.write(help(process.stdout.columns));
     return EXIT.done;
   }
   const problem = `Unknown command: ${group === "" ? "" : `${group} `}${unknown}.\n${helpHint(group)}`;
-  process.stderr.write(unknown === "" ? helpOfAll(group, process.stderr.columns) : problem);
+  process.stderr.write(unknown === "" ? help(process.stderr.columns) : problem);
   return EXIT.usage;
 }
 

@@ -38,6 +38,8 @@ test.each([
   [["--session", "s", "--agent", "echo"], /--session/],
   [["--session", "s", "--name", "n"], /--session/],
   [["--session", "s", "--repository", "acme/website"], /--session/],
+  [["--continue", "--session", "s"], /not both/],
+  [["-c", "--agent", "echo"], /Omit them with --continue/],
   [["--repository", "website"], /--repository/],
 ])("%j is rejected", (args, message) => {
   expect(() => readOptions(args, {})).toThrow(UsageError);

@@ -3,14 +3,17 @@ import { readSettings } from "./agent-settings.ts";
 import { gatewayOf, parseArguments, UsageError } from "./arguments.ts";
 import { CHAT_OPTIONS } from "./commands/chat.ts";
 import { readRepository } from "./repository.ts";
+import { sessionOptionOf } from "./session-reference.ts";
 import { checkSource, type SourceValues } from "./source.ts";
 
 /** Options of the terminal client. */
 export interface ChatOptions {
   url: string;
   token: string | null;
-  /** The session to join; null to create one. */
+  /** ID of the session to join, or a prefix of it; null if none is named. */
   sessionId: string | null;
+  /** True to join the most recently used session. */
+  continues?: true;
   /** Agent of a new session; null for the gateway's default. */
   agentType: string | null;
   name: string | null;
@@ -33,21 +36,23 @@ export interface ChatOptions {
 export function readOptions(args: readonly string[], env: Readonly<Record<string, string | undefined>>): ChatOptions | null {
   const values = parseArguments(args, CHAT_OPTIONS);
   if (values.help) return null;
-  if (values.session !== undefined && [values.agent, values.name, values.repository].some((value) => value !== undefined)) {
-    throw new UsageError("--agent, --name and --repository apply only to new sessions. Omit them with --session.");
+  const chosenBy = sessionOptionOf(values);
+  if (chosenBy !== null && [values.agent, values.name, values.repository].some((value) => value !== undefined)) {
+    throw new UsageError(`--agent, --name and --repository apply only to new sessions. Omit them with ${chosenBy}.`);
   }
-  if (values.session !== undefined && values["mcp-config"] !== undefined) {
+  if (chosenBy !== null && values["mcp-config"] !== undefined) {
     throw new UsageError("--mcp-config applies only to new sessions. Use: diminuendo mcp add");
   }
   const { source, uncommitted } = values;
   checkSource(values);
-  if (values.session !== undefined && source !== undefined) {
-    throw new UsageError("--source and --uncommitted apply only to new sessions. Omit them with --session.");
+  if (chosenBy !== null && source !== undefined) {
+    throw new UsageError(`--source and --uncommitted apply only to new sessions. Omit them with ${chosenBy}.`);
   }
   return {
     ...(source !== undefined && { source: { source, uncommitted } }),
     ...gatewayOf(values, env),
     sessionId: values.session ?? null,
+    ...(values.continue && { continues: true }),
     agentType: values.agent ?? null,
     name: values.name ?? null,
     repository: values.repository === undefined ? null : readRepository(values.repository),

@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { Terminal } from "./terminal.ts";
 
 const ESCAPE = "\u001b";
+const PASTE_MODE = new RegExp(`${ESCAPE}\\[\\?2004[hl]`, "g");
 const TOKEN = new RegExp(`${ESCAPE}\\[(\\d*)([A-Z])|[\\s\\S]`, "gu");
 
 /** The visible screen: a minimal terminal emulator with the features used by readline and the client. */
@@ -12,6 +13,7 @@ class Screen extends Writable {
   readonly isTTY = true;
   readonly columns = 200;
   readonly #rows: string[] = [""];
+  written = "";
   #row = 0;
   #column = 0;
 
@@ -20,12 +22,15 @@ class Screen extends Writable {
   }
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
-    for (const [token, digits, command] of String(chunk).matchAll(TOKEN)) this.#take(token, digits ?? "", command);
+    this.written += String(chunk);
+    for (const [token, digits, command] of String(chunk).replace(PASTE_MODE, "").matchAll(TOKEN)) this.#take(token, digits ?? "", command);
     done();
   }
 
   #take(token: string, digits: string, command: string | undefined): void {
-    if (command === "G") this.#column = Number(digits) - 1;
+    if (command === "D") this.#column -= Number(digits);
+    else if (command === "C") this.#column += Number(digits);
+    else if (command === "G") this.#column = Number(digits) - 1;
     else if (command === "A") this.#row -= Number(digits);
     else if (command === "J") {
       this.#rows.length = this.#row + 1;
@@ -135,6 +140,37 @@ test("closing shows what was held back, and is not the end of the input", async 
   terminal.close();
   expect(screen.lines).toEqual(["the end"]);
   expect(lines).toEqual([]);
+});
+
+const pasted = (text: string) => `${ESCAPE}[200~${text}${ESCAPE}[201~`;
+
+test("pasted lines wait for Enter, and are sent whole with what is typed around them", async () => {
+  const { screen, terminal, lines, type } = open();
+  expect(screen.written).toBe(`${ESCAPE}[?2004h`);
+  for (const piece of `Why ${pasted("one\r\ttwo\r\n\u0004three\r")}${pasted(" fail\r")}?`) await type(piece);
+  expect([lines, screen.lines]).toEqual([[], ["> Why [Paste 1: 3 lines] fail?"]]);
+  await type("\r");
+  await type("without\rmarks\r");
+  expect(lines).toEqual(["Why one\n\ttwo\n\u0004three\n fail?"]);
+  await type("\r");
+  expect(lines.at(-1)).toBe("without\nmarks\n");
+  terminal.close();
+  expect(screen.written).toContain(`${ESCAPE}[?2004l`);
+});
+
+test.each([
+  ["Backspace", "\u007f\u007f", "a"],
+  ["Ctrl-W", "\u007f\u0017", "a"],
+  ["Delete", `\u0001${ESCAPE}[C${ESCAPE}[3~`, "ab"],
+  ["the left arrow", `${ESCAPE}[D${ESCAPE}[Dx`, "ax1\n2b"],
+  ["the history", `\r${ESCAPE}[A`, "a1\n2b"],
+])("%s treats pasted lines as one character", async (_, keys, sent) => {
+  const { terminal, lines, type } = open();
+  await type(`a${pasted("1\r2")}b`);
+  await type(keys);
+  await type("\r");
+  expect(lines.at(-1)).toBe(sent);
+  terminal.close();
 });
 
 test("on a pipe lines are read and text is printed, no more", async () => {

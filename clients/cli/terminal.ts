@@ -1,8 +1,15 @@
-import { clearScreenDown, createInterface, cursorTo, type Interface, moveCursor } from "node:readline";
-import type { Readable, Writable } from "node:stream";
+import { clearScreenDown, createInterface, cursorTo, type Interface, type Key, moveCursor } from "node:readline";
+import { PassThrough, type Readable, type Writable } from "node:stream";
+import { PasteDecoder } from "./paste-decoder.ts";
+import { type EditedLine, Pastes } from "./pastes.ts";
+
+/** Asks the terminal to mark pasted text, and to stop that. */
+const [MARK_PASTES, UNMARK_PASTES] = ["\x1b[?2004h", "\x1b[?2004l"];
+/** Keys that replace the line by one of the history. */
+const HISTORY_KEYS = /^(up|down|ctrl [np])$/;
 
 /** Stream of typed lines. */
-export type Input = Readable & { isTTY?: boolean };
+export type Input = Readable & { isTTY?: boolean; setRawMode?: (isRaw: boolean) => unknown };
 
 /** Stream for printed text. */
 export type Output = Writable & { isTTY?: boolean };
@@ -19,12 +26,17 @@ export interface TerminalOwner {
 /**
  * A terminal that prints text while the user types. Without an interactive terminal it only reads lines and prints text. Otherwise
  * it keeps the line being typed below the printed text; while there is one, incomplete lines of output are held back.
+ * Pasted text becomes part of that line, and is sent only with it.
  */
 export class Terminal {
   /** Whether the input and output are an interactive terminal. */
   readonly interactive: boolean;
   readonly #output: Output;
   readonly #readline: Interface;
+  readonly #input: Input;
+  readonly #pastes = new Pastes();
+  /** The line before the key that is being processed. */
+  #before: EditedLine = { line: "", cursor: 0 };
   #label: string | null = null;
   #held = "";
   #atLineStart = true;
@@ -35,20 +47,24 @@ export class Terminal {
   constructor(input: Input, output: Output, owner: TerminalOwner) {
     this.interactive = input.isTTY === true && output.isTTY === true;
     this.#output = output;
-    this.#readline = createInterface({ input, ...(this.interactive ? { output } : {}), terminal: this.interactive });
+    this.#input = input;
+    const keys = this.interactive ? this.#keysOf(input) : input;
+    this.#readline = createInterface({ input: keys, ...(this.interactive ? { output } : {}), terminal: this.interactive });
     this.#readline.on("line", (line) => {
       this.#shown = false;
       this.#atLineStart = true;
       this.#flush();
-      owner.line(line);
+      owner.line(this.#pastes.expand(line));
     });
     this.#readline.on("SIGINT", () => owner.interrupt());
     this.#readline.on("close", () => {
       if (!this.#closed) owner.end();
     });
     if (this.interactive) {
-      input.prependListener("keypress", (text: string | undefined) => this.#beforeKey(text));
-      input.on("keypress", () => this.#afterKey());
+      keys.prependListener("keypress", (text: string | undefined) => this.#beforeKey(text));
+      keys.on("keypress", (_text: unknown, key: Key) => this.#afterKey(key));
+      // Readline pauses its input after Ctrl-Z.
+      this.#readline.on("SIGCONT", () => this.#readline.resume());
     }
   }
 
@@ -89,6 +105,25 @@ export class Terminal {
     this.#hide();
     this.#flush();
     this.#readline.close();
+    this.#input.pause();
+  }
+
+  /** Returns the keys that readline gets, in which pasted text cannot act as Enter or another editing key. */
+  #keysOf(input: Input): Input {
+    const decoder = new PasteDecoder();
+    const keys = new PassThrough();
+    input.setEncoding("utf8");
+    input.on("data", (chunk: string) => {
+      for (const { text, isPasted } of decoder.push(chunk)) keys.write(isPasted ? this.#pastes.add(text) : text);
+    });
+    input.on("end", () => keys.end());
+    input.on("error", (error) => keys.destroy(error));
+    // Readline leaves the raw mode when it closes, and for Ctrl-Z.
+    const setRawMode = (isRaw: boolean) => {
+      input.setRawMode?.(isRaw);
+      if (process.env["TERM"] !== "dumb") this.#output.write(isRaw ? MARK_PASTES : UNMARK_PASTES);
+    };
+    return Object.assign(keys, { setRawMode });
   }
 
   /** Whether a prompt is visible or the user is typing. */
@@ -98,11 +133,19 @@ export class Terminal {
 
   /** Shows the input line before its first character is typed. */
   #beforeKey(text: string | undefined): void {
+    this.#before = { line: this.#readline.line, cursor: this.#readline.cursor };
     if (!this.#shown && text !== undefined && /^\P{Cc}/u.test(text)) this.#show();
   }
 
-  /** Removes the input line once it is empty, and prints the text held back. */
-  #afterKey(): void {
+  /** Keeps placeholders whole. Removes the input line once it is empty, and prints the text held back. */
+  #afterKey({ name = "", ctrl }: Key): void {
+    const { line, cursor } = this.#readline;
+    const isReplaced = HISTORY_KEYS.test(ctrl ? `ctrl ${name}` : name);
+    const settled = isReplaced || line === "" ? null : this.#pastes.settle(this.#before, { line, cursor });
+    if (settled !== null && !this.#closed) {
+      Object.assign(this.#readline, settled);
+      this.#show();
+    }
     if (this.#shown && this.#label === null) this.ask(null);
   }
 

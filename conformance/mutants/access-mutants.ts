@@ -106,6 +106,12 @@ export const ACCESS_MUTANTS: readonly Mutant[] = [
         ? { status: 202, headers: JSON_TYPE, body: { turnId: INVITED.id } }
         : answer,
   })),
+  onHttp({ name: "strangers-have-names", rule: "REST-USER-NAME-1", about: "Names users who have never been members." }, () => ({
+    answer: ({ path }, answer) =>
+      path.startsWith("/api/v1/users/name?") && answer.status === 200
+        ? { ...answer, body: { name: "Somebody", ...(answer.body as object) } }
+        : answer,
+  })),
   onHttp({ name: "skill-for-all", rule: "REST-SKILL-1", about: "Ignores that a session has disabled a skill." }, () => ({
     answer: ({ method, path }, answer) =>
       method === "GET" && path.startsWith("/api/v1/skills?sessionId=") && answer.status === 200

@@ -226,6 +226,7 @@ import type {
   UsageGroup,
   UsagePage,
   UserId,
+  UserName,
   Uuid,
   Webhook,
   WebhookDelivery,
@@ -319,6 +320,8 @@ export interface SessionsListInput {
   projectId?: ProjectId;
   /** Return only sessions whose name contains each word of this text. Case and accents do not matter. */
   query?: string;
+  /** Return only sessions whose ID begins with this text, in any case. */
+  idPrefix?: string;
 }
 
 export type SessionsListResult = { status: 200; body: SessionPage };
@@ -1129,6 +1132,13 @@ export interface MeDeleteDeviceInput {
 }
 
 export type MeDeleteDeviceResult = { status: 204 };
+
+export interface UsersReadNameInput {
+  /** The user to name. */
+  userId: UserId;
+}
+
+export type UsersReadNameResult = { status: 200; body: UserName };
 
 export type NotificationsReadInput = Record<string, never>;
 
@@ -3056,6 +3066,11 @@ export interface MeOperations<Call> {
   readonly deleteDevice: (input: MeDeleteDeviceInput, call: Call) => Promise<MeDeleteDeviceResult>;
 }
 
+export interface UsersOperations<Call> {
+  /** Returns the name of a current or former member of the tenant. An API key acts under the ID of the member who created it. */
+  readonly readName: (input: UsersReadNameInput, call: Call) => Promise<UsersReadNameResult>;
+}
+
 export interface NotificationsOperations<Call> {
   /** Returns the caller's notification settings. */
   readonly read: (input: NotificationsReadInput, call: Call) => Promise<NotificationsReadResult>;
@@ -3755,6 +3770,7 @@ export interface Operations<Call> {
   readonly sessionMcpServers: SessionMcpServersOperations<Call>;
   readonly agentMcpServers: AgentMcpServersOperations<Call>;
   readonly me: MeOperations<Call>;
+  readonly users: UsersOperations<Call>;
   readonly notifications: NotificationsOperations<Call>;
   readonly inbox: InboxOperations<Call>;
   readonly tenantSettings: TenantSettingsOperations<Call>;

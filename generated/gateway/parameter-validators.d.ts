@@ -132,6 +132,7 @@ export declare const MeWriteDevice_path: Validator;
 export declare const MeWriteDevice_header: Validator;
 export declare const MeDeleteDevice_path: Validator;
 export declare const MeDeleteDevice_header: Validator;
+export declare const UsersReadName_query: Validator;
 export declare const NotificationsReplace_header: Validator;
 export declare const NotificationsTest_header: Validator;
 export declare const InboxList_query: Validator;

@@ -1230,7 +1230,7 @@ return errors === 0;
 }
 
 export const SessionsList_query = validate16;
-const schema29 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"includeArchived":{"description":"If true, archived sessions are included.","type":"boolean","default":false},"projectId":{"description":"Return only sessions of this project.","$ref":"spec://protocol/#/$defs/ProjectId"},"query":{"description":"Return only sessions whose name contains each word of this text. Case and accents do not matter.","type":"string","maxLength":200}},"required":[],"$id":"spec://export/SessionsList_query"};
+const schema29 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"includeArchived":{"description":"If true, archived sessions are included.","type":"boolean","default":false},"projectId":{"description":"Return only sessions of this project.","$ref":"spec://protocol/#/$defs/ProjectId"},"query":{"description":"Return only sessions whose name contains each word of this text. Case and accents do not matter.","type":"string","maxLength":200},"idPrefix":{"description":"Return only sessions whose ID begins with this text, in any case.","type":"string","minLength":1,"maxLength":36}},"required":[],"$id":"spec://export/SessionsList_query"};
 const schema31 = {"description":"Project ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const func19 = lowerUuid;
 const pattern8 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$", "");
@@ -1446,6 +1446,52 @@ var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.idPrefix !== undefined){
+let data5 = data.idPrefix;
+const _errs15 = errors;
+if(typeof data5 !== "string"){
+let dataType5 = typeof data5;
+let coerced5 = undefined;
+if(!(coerced5 !== undefined)){
+if(dataType5 == "number" || dataType5 == "boolean"){
+coerced5 = "" + data5;
+}
+else if(data5 === null){
+coerced5 = "";
+}
+else {
+validate16.errors = [{instancePath:instancePath+"/idPrefix",schemaPath:"#/properties/idPrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced5 !== undefined){
+data5 = coerced5;
+if(data !== undefined){
+data["idPrefix"] = coerced5;
+}
+}
+}
+if(errors === _errs15){
+if(typeof data5 === "string"){
+if(data5.length > 36 && func3(data5) > 36){
+validate16.errors = [{instancePath:instancePath+"/idPrefix",schemaPath:"#/properties/idPrefix/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 36 characters"}];
+return false;
+}
+else {
+if(data5.length < 1){
+validate16.errors = [{instancePath:instancePath+"/idPrefix",schemaPath:"#/properties/idPrefix/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -11543,10 +11589,77 @@ validate140.errors = vErrors;
 return errors === 0;
 }
 
-export const NotificationsReplace_header = validate141;
-const schema258 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/NotificationsReplace_header"};
+export const UsersReadName_query = validate141;
+const schema258 = {"type":"object","properties":{"userId":{"description":"The user to name.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["userId"],"$id":"spec://export/UsersReadName_query"};
+const schema259 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
 
 function validate141(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/UsersReadName_query" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.userId === undefined) && (missing0 = "userId")){
+validate141.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.userId !== undefined){
+let data0 = data.userId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate141.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["userId"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 255 && func3(data0) > 255){
+validate141.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate141.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+}
+else {
+validate141.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate141.errors = vErrors;
+return errors === 0;
+}
+
+export const NotificationsReplace_header = validate142;
+const schema260 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/NotificationsReplace_header"};
+
+function validate142(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/NotificationsReplace_header" */;
 let vErrors = null;
 let errors = 0;
@@ -11566,7 +11679,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate141.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate142.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11597,7 +11710,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate141.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate142.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11616,18 +11729,18 @@ var valid0 = true;
 }
 }
 else {
-validate141.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate142.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate141.errors = vErrors;
+validate142.errors = vErrors;
 return errors === 0;
 }
 
-export const NotificationsTest_header = validate142;
-const schema259 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/NotificationsTest_header"};
+export const NotificationsTest_header = validate143;
+const schema261 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/NotificationsTest_header"};
 
-function validate142(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate143(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/NotificationsTest_header" */;
 let vErrors = null;
 let errors = 0;
@@ -11647,7 +11760,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate142.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate143.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11661,12 +11774,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate142.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate143.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate142.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate143.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -11675,18 +11788,18 @@ return false;
 }
 }
 else {
-validate142.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate143.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate142.errors = vErrors;
+validate143.errors = vErrors;
 return errors === 0;
 }
 
-export const InboxList_query = validate143;
-const schema260 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"archived":{"description":"Whether to list archived items instead of the others.","type":"boolean","default":false}},"required":[],"$id":"spec://export/InboxList_query"};
+export const InboxList_query = validate144;
+const schema262 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"archived":{"description":"Whether to list archived items instead of the others.","type":"boolean","default":false}},"required":[],"$id":"spec://export/InboxList_query"};
 
-function validate143(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate144(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/InboxList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -11702,7 +11815,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate143.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate144.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -11717,7 +11830,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate143.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate144.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -11731,12 +11844,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate143.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate144.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate143.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate144.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -11761,7 +11874,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate143.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate144.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11775,12 +11888,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate143.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate144.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate143.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate144.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -11804,7 +11917,7 @@ else if(data2 === "true" || data2 === 1){
 coerced2 = true;
 }
 else {
-validate143.errors = [{instancePath:instancePath+"/archived",schemaPath:"#/properties/archived/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate144.errors = [{instancePath:instancePath+"/archived",schemaPath:"#/properties/archived/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 }
@@ -11820,19 +11933,19 @@ var valid0 = _errs8 === errors;
 }
 }
 else {
-validate143.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate144.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate143.errors = vErrors;
+validate144.errors = vErrors;
 return errors === 0;
 }
 
-export const InboxRead_path = validate144;
-const schema262 = {"type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"],"$id":"spec://export/InboxRead_path"};
-const schema263 = {"description":"ID of an item of an inbox, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+export const InboxRead_path = validate145;
+const schema264 = {"type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"],"$id":"spec://export/InboxRead_path"};
+const schema265 = {"description":"ID of an item of an inbox, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
-function validate144(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate145(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/InboxRead_path" */;
 let vErrors = null;
 let errors = 0;
@@ -11840,7 +11953,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.itemId === undefined) && (missing0 = "itemId")){
-validate144.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate145.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11858,7 +11971,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate144.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate145.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11875,7 +11988,7 @@ func19(data0, data, "itemId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate144.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate145.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -11884,18 +11997,18 @@ return false;
 }
 }
 else {
-validate144.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate145.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate144.errors = vErrors;
+validate145.errors = vErrors;
 return errors === 0;
 }
 
-export const InboxRead_header = validate145;
-const schema264 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/InboxRead_header"};
+export const InboxRead_header = validate146;
+const schema266 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/InboxRead_header"};
 
-function validate145(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate146(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/InboxRead_header" */;
 let vErrors = null;
 let errors = 0;
@@ -11915,7 +12028,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate145.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate146.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11929,12 +12042,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate145.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate146.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate145.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate146.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -11943,18 +12056,18 @@ return false;
 }
 }
 else {
-validate145.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate146.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate145.errors = vErrors;
+validate146.errors = vErrors;
 return errors === 0;
 }
 
-export const InboxArchive_path = validate146;
-const schema265 = {"type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"],"$id":"spec://export/InboxArchive_path"};
+export const InboxArchive_path = validate147;
+const schema267 = {"type":"object","properties":{"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"}},"required":["itemId"],"$id":"spec://export/InboxArchive_path"};
 
-function validate146(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate147(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/InboxArchive_path" */;
 let vErrors = null;
 let errors = 0;
@@ -11962,7 +12075,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.itemId === undefined) && (missing0 = "itemId")){
-validate146.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate147.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11980,7 +12093,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate146.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate147.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11997,66 +12110,7 @@ func19(data0, data, "itemId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate146.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
-validate146.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate146.errors = vErrors;
-return errors === 0;
-}
-
-export const InboxArchive_header = validate147;
-const schema267 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/InboxArchive_header"};
-
-function validate147(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/InboxArchive_header" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data["idempotency-key"] !== undefined){
-let data0 = data["idempotency-key"];
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate147.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["idempotency-key"] = coerced0;
-}
-}
-}
-if(errors === _errs1){
-if(typeof data0 === "string"){
-if(data0.length > 255 && func3(data0) > 255){
-validate147.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate147.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate147.errors = [{instancePath:instancePath+"/itemId",schemaPath:"spec://protocol/#/$defs/InboxItemId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -12073,11 +12127,11 @@ validate147.errors = vErrors;
 return errors === 0;
 }
 
-export const InboxReadAll_header = validate148;
-const schema268 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/InboxReadAll_header"};
+export const InboxArchive_header = validate148;
+const schema269 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/InboxArchive_header"};
 
 function validate148(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/InboxReadAll_header" */;
+/*# sourceURL="spec://export/InboxArchive_header" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -12132,10 +12186,69 @@ validate148.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantSettingsUpdate_header = validate149;
-const schema269 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/TenantSettingsUpdate_header"};
+export const InboxReadAll_header = validate149;
+const schema270 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/InboxReadAll_header"};
 
 function validate149(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/InboxReadAll_header" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data["idempotency-key"] !== undefined){
+let data0 = data["idempotency-key"];
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate149.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["idempotency-key"] = coerced0;
+}
+}
+}
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 255 && func3(data0) > 255){
+validate149.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate149.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate149.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate149.errors = vErrors;
+return errors === 0;
+}
+
+export const TenantSettingsUpdate_header = validate150;
+const schema271 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/TenantSettingsUpdate_header"};
+
+function validate150(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantSettingsUpdate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -12155,7 +12268,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate149.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate150.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12186,7 +12299,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate149.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate150.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12205,18 +12318,18 @@ var valid0 = true;
 }
 }
 else {
-validate149.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate150.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate149.errors = vErrors;
+validate150.errors = vErrors;
 return errors === 0;
 }
 
-export const ProjectsList_query = validate150;
-const schema270 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/ProjectsList_query"};
+export const ProjectsList_query = validate151;
+const schema272 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/ProjectsList_query"};
 
-function validate150(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate151(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ProjectsList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -12229,7 +12342,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate150.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate151.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -12244,7 +12357,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate150.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate151.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -12258,12 +12371,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate150.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate151.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate150.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate151.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -12288,7 +12401,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate150.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate151.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12302,12 +12415,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate150.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate151.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate150.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate151.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -12321,18 +12434,18 @@ var valid0 = true;
 }
 }
 else {
-validate150.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate151.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate150.errors = vErrors;
+validate151.errors = vErrors;
 return errors === 0;
 }
 
-export const ProjectsCreate_header = validate151;
-const schema272 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/ProjectsCreate_header"};
+export const ProjectsCreate_header = validate152;
+const schema274 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/ProjectsCreate_header"};
 
-function validate151(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate152(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ProjectsCreate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -12352,7 +12465,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate151.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate152.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12366,75 +12479,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate151.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate152.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate151.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
-validate151.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate151.errors = vErrors;
-return errors === 0;
-}
-
-export const ProjectsRead_path = validate152;
-const schema273 = {"type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"}},"required":["projectId"],"$id":"spec://export/ProjectsRead_path"};
-
-function validate152(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ProjectsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.projectId === undefined) && (missing0 = "projectId")){
-validate152.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.projectId !== undefined){
-let data0 = data.projectId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate152.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["projectId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "projectId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate152.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate152.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -12451,11 +12501,11 @@ validate152.errors = vErrors;
 return errors === 0;
 }
 
-export const ProjectsUpdate_path = validate153;
-const schema275 = {"type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"}},"required":["projectId"],"$id":"spec://export/ProjectsUpdate_path"};
+export const ProjectsRead_path = validate153;
+const schema275 = {"type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"}},"required":["projectId"],"$id":"spec://export/ProjectsRead_path"};
 
 function validate153(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ProjectsUpdate_path" */;
+/*# sourceURL="spec://export/ProjectsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -12514,10 +12564,73 @@ validate153.errors = vErrors;
 return errors === 0;
 }
 
-export const ProjectsUpdate_header = validate154;
-const schema277 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/ProjectsUpdate_header"};
+export const ProjectsUpdate_path = validate154;
+const schema277 = {"type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"}},"required":["projectId"],"$id":"spec://export/ProjectsUpdate_path"};
 
 function validate154(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/ProjectsUpdate_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.projectId === undefined) && (missing0 = "projectId")){
+validate154.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.projectId !== undefined){
+let data0 = data.projectId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate154.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["projectId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "projectId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate154.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate154.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate154.errors = vErrors;
+return errors === 0;
+}
+
+export const ProjectsUpdate_header = validate155;
+const schema279 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/ProjectsUpdate_header"};
+
+function validate155(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ProjectsUpdate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -12537,7 +12650,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate154.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate155.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12568,7 +12681,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate154.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate155.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12587,18 +12700,18 @@ var valid0 = true;
 }
 }
 else {
-validate154.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate155.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate154.errors = vErrors;
+validate155.errors = vErrors;
 return errors === 0;
 }
 
-export const ProjectsDelete_path = validate155;
-const schema278 = {"type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"}},"required":["projectId"],"$id":"spec://export/ProjectsDelete_path"};
+export const ProjectsDelete_path = validate156;
+const schema280 = {"type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"}},"required":["projectId"],"$id":"spec://export/ProjectsDelete_path"};
 
-function validate155(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate156(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ProjectsDelete_path" */;
 let vErrors = null;
 let errors = 0;
@@ -12606,7 +12719,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.projectId === undefined) && (missing0 = "projectId")){
-validate155.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate156.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -12624,7 +12737,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate155.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate156.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12641,7 +12754,7 @@ func19(data0, data, "projectId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate155.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate156.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -12650,18 +12763,18 @@ return false;
 }
 }
 else {
-validate155.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate156.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate155.errors = vErrors;
+validate156.errors = vErrors;
 return errors === 0;
 }
 
-export const ProjectsDelete_header = validate156;
-const schema280 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/ProjectsDelete_header"};
+export const ProjectsDelete_header = validate157;
+const schema282 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/ProjectsDelete_header"};
 
-function validate156(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate157(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ProjectsDelete_header" */;
 let vErrors = null;
 let errors = 0;
@@ -12681,7 +12794,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate156.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate157.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12712,7 +12825,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate156.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate157.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12731,18 +12844,18 @@ var valid0 = true;
 }
 }
 else {
-validate156.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate157.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate156.errors = vErrors;
+validate157.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsList_query = validate157;
-const schema281 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/RoomsList_query"};
+export const RoomsList_query = validate158;
+const schema283 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/RoomsList_query"};
 
-function validate157(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate158(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -12755,7 +12868,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate157.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate158.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -12770,7 +12883,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate157.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate158.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -12784,12 +12897,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate157.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate158.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate157.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate158.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -12814,7 +12927,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate157.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate158.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12828,12 +12941,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate157.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate158.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate157.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate158.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -12847,18 +12960,18 @@ var valid0 = true;
 }
 }
 else {
-validate157.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate158.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate157.errors = vErrors;
+validate158.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsCreate_header = validate158;
-const schema283 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/RoomsCreate_header"};
+export const RoomsCreate_header = validate159;
+const schema285 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/RoomsCreate_header"};
 
-function validate158(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate159(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsCreate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -12878,7 +12991,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate158.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate159.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12892,87 +13005,13 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate158.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate159.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate158.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate159.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
-}
-}
-}
-}
-}
-}
-else {
-validate158.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate158.errors = vErrors;
-return errors === 0;
-}
-
-export const RoomsRead_path = validate159;
-const schema284 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomId"}},"required":["roomId"],"$id":"spec://export/RoomsRead_path"};
-const schema285 = {"description":"ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9._-]*$"};
-const pattern92 = new RegExp("^[a-z0-9._-]*$", "");
-
-function validate159(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RoomsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.roomId === undefined) && (missing0 = "roomId")){
-validate159.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.roomId !== undefined){
-let data0 = data.roomId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate159.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["roomId"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern92.test(data0)){
-validate159.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func3(data0) > 64){
-validate159.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate159.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
 }
 }
 }
@@ -12988,11 +13027,13 @@ validate159.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsUpdate_path = validate160;
-const schema286 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomId"}},"required":["roomId"],"$id":"spec://export/RoomsUpdate_path"};
+export const RoomsRead_path = validate160;
+const schema286 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomId"}},"required":["roomId"],"$id":"spec://export/RoomsRead_path"};
+const schema287 = {"description":"ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9._-]*$"};
+const pattern92 = new RegExp("^[a-z0-9._-]*$", "");
 
 function validate160(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RoomsUpdate_path" */;
+/*# sourceURL="spec://export/RoomsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -13060,10 +13101,82 @@ validate160.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsUpdate_header = validate161;
-const schema288 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/RoomsUpdate_header"};
+export const RoomsUpdate_path = validate161;
+const schema288 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomId"}},"required":["roomId"],"$id":"spec://export/RoomsUpdate_path"};
 
 function validate161(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/RoomsUpdate_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.roomId === undefined) && (missing0 = "roomId")){
+validate161.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.roomId !== undefined){
+let data0 = data.roomId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate161.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["roomId"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern92.test(data0)){
+validate161.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func3(data0) > 64){
+validate161.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate161.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate161.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate161.errors = vErrors;
+return errors === 0;
+}
+
+export const RoomsUpdate_header = validate162;
+const schema290 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/RoomsUpdate_header"};
+
+function validate162(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsUpdate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -13083,7 +13196,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate161.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate162.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13114,7 +13227,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate161.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate162.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13133,18 +13246,18 @@ var valid0 = true;
 }
 }
 else {
-validate161.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate162.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate161.errors = vErrors;
+validate162.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsDelete_path = validate162;
-const schema289 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomId"}},"required":["roomId"],"$id":"spec://export/RoomsDelete_path"};
+export const RoomsDelete_path = validate163;
+const schema291 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomId"}},"required":["roomId"],"$id":"spec://export/RoomsDelete_path"};
 
-function validate162(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate163(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsDelete_path" */;
 let vErrors = null;
 let errors = 0;
@@ -13152,7 +13265,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.roomId === undefined) && (missing0 = "roomId")){
-validate162.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate163.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -13170,7 +13283,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate162.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate163.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13184,17 +13297,17 @@ data["roomId"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern92.test(data0)){
-validate162.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
+validate163.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func3(data0) > 64){
-validate162.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate163.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate162.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate163.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -13205,18 +13318,18 @@ return false;
 }
 }
 else {
-validate162.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate163.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate162.errors = vErrors;
+validate163.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsDelete_header = validate163;
-const schema291 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/RoomsDelete_header"};
+export const RoomsDelete_header = validate164;
+const schema293 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/RoomsDelete_header"};
 
-function validate163(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate164(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsDelete_header" */;
 let vErrors = null;
 let errors = 0;
@@ -13236,7 +13349,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate163.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate164.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13267,7 +13380,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate163.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate164.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13286,131 +13399,6 @@ var valid0 = true;
 }
 }
 else {
-validate163.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate163.errors = vErrors;
-return errors === 0;
-}
-
-export const RoomsInvite_path = validate164;
-const schema292 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomId"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["roomId","userId"],"$id":"spec://export/RoomsInvite_path"};
-const schema294 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
-
-function validate164(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RoomsInvite_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if(((data.roomId === undefined) && (missing0 = "roomId")) || ((data.userId === undefined) && (missing0 = "userId"))){
-validate164.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.roomId !== undefined){
-let data0 = data.roomId;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate164.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["roomId"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern92.test(data0)){
-validate164.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func3(data0) > 64){
-validate164.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate164.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.userId !== undefined){
-let data1 = data.userId;
-const _errs4 = errors;
-const _errs5 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate164.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["userId"] = coerced1;
-}
-}
-}
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(data1.length > 255 && func3(data1) > 255){
-validate164.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate164.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-else {
 validate164.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -13419,11 +13407,11 @@ validate164.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsUninvite_path = validate165;
-const schema295 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomId"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["roomId","userId"],"$id":"spec://export/RoomsUninvite_path"};
+export const RoomsInvite_path = validate165;
+const schema294 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomId"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["roomId","userId"],"$id":"spec://export/RoomsInvite_path"};
 
 function validate165(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RoomsUninvite_path" */;
+/*# sourceURL="spec://export/RoomsInvite_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -13543,23 +13531,24 @@ validate165.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsParticipants_path = validate166;
-const schema298 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomId"}},"required":["roomId"],"$id":"spec://export/RoomsParticipants_path"};
+export const RoomsUninvite_path = validate166;
+const schema297 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomId"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["roomId","userId"],"$id":"spec://export/RoomsUninvite_path"};
 
 function validate166(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RoomsParticipants_path" */;
+/*# sourceURL="spec://export/RoomsUninvite_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((data.roomId === undefined) && (missing0 = "roomId")){
+if(((data.roomId === undefined) && (missing0 = "roomId")) || ((data.userId === undefined) && (missing0 = "userId"))){
 validate166.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.roomId !== undefined){
 let data0 = data.roomId;
+const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 !== "string"){
 let dataType0 = typeof data0;
@@ -13603,6 +13592,57 @@ return false;
 }
 }
 }
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.userId !== undefined){
+let data1 = data.userId;
+const _errs4 = errors;
+const _errs5 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate166.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["userId"] = coerced1;
+}
+}
+}
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(data1.length > 255 && func3(data1) > 255){
+validate166.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate166.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -13615,136 +13655,18 @@ validate166.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsParticipants_query = validate167;
-const schema300 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/RoomsParticipants_query"};
+export const RoomsParticipants_path = validate167;
+const schema300 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomId"}},"required":["roomId"],"$id":"spec://export/RoomsParticipants_path"};
 
 function validate167(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RoomsParticipants_query" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.limit === undefined){
-data.limit = 50;
-}
-let data0 = data.limit;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string" && !func2(data0, "integer")){
-validate167.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
-return false;
-}
-var valid1 = _errs2 === errors;
-if(valid1){
-const _errs3 = errors;
-if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 === "boolean" || data0 === null
-              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
-coerced0 = +data0;
-}
-else {
-validate167.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["limit"] = coerced0;
-}
-}
-}
-if(errors === _errs3){
-if((typeof data0 == "number") && (isFinite(data0))){
-if(data0 > 200 || isNaN(data0)){
-validate167.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
-return false;
-}
-else {
-if(data0 < 1 || isNaN(data0)){
-validate167.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid1 = _errs3 === errors;
-}
-var valid0 = _errs1 === errors;
-if(valid0){
-if(data.cursor !== undefined){
-let data1 = data.cursor;
-const _errs5 = errors;
-const _errs6 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate167.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["cursor"] = coerced1;
-}
-}
-}
-if(errors === _errs6){
-if(typeof data1 === "string"){
-if(data1.length > 512 && func3(data1) > 512){
-validate167.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate167.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-else {
-validate167.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate167.errors = vErrors;
-return errors === 0;
-}
-
-export const RoomsEvents_path = validate168;
-const schema302 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"}},"required":["roomId"],"$id":"spec://export/RoomsEvents_path"};
-const schema303 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]*|inbox:.+)$"};
-const pattern98 = new RegExp("^([a-z0-9._-]*|inbox:.+)$", "");
-
-function validate168(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RoomsEvents_path" */;
+/*# sourceURL="spec://export/RoomsParticipants_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.roomId === undefined) && (missing0 = "roomId")){
-validate168.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate167.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -13762,7 +13684,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate168.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate167.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13775,18 +13697,18 @@ data["roomId"] = coerced0;
 }
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern98.test(data0)){
-validate168.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
+if(!pattern92.test(data0)){
+validate167.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
-if(data0.length > 261 && func3(data0) > 261){
-validate168.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
+if(data0.length > 64 && func3(data0) > 64){
+validate167.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate168.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate167.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -13797,20 +13719,19 @@ return false;
 }
 }
 else {
-validate168.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate167.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate168.errors = vErrors;
+validate167.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsEvents_query = validate169;
-const schema304 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"event":{"description":"Names of the events to return, separated by commas; `*` for all. By default, pages have all events, and streams those of\n`defaultSubscriptions`.","type":"string","minLength":1,"maxLength":1000,"pattern":"^[A-Za-z0-9._:/,*-]*$"},"order":{"description":"Order of the events in pages.","type":"string","enum":["oldest","newest"],"default":"oldest"},"afterSeq":{"allOf":[{"x-numeral":"integer"},{"description":"Return only events after this sequence number. Ignored if `Last-Event-ID` is given.","$ref":"spec://protocol/#/$defs/Count"}]},"epoch":{"description":"Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned.","$ref":"spec://protocol/#/$defs/Epoch"}},"required":[],"$id":"spec://export/RoomsEvents_query"};
-const pattern99 = new RegExp("^[A-Za-z0-9._:/,*-]*$", "");
+export const RoomsParticipants_query = validate168;
+const schema302 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/RoomsParticipants_query"};
 
-function validate169(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RoomsEvents_query" */;
+function validate168(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/RoomsParticipants_query" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -13818,14 +13739,11 @@ if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.limit === undefined){
 data.limit = 50;
 }
-if(data.order === undefined){
-data.order = "oldest";
-}
 let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate169.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate168.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -13840,7 +13758,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate169.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate168.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -13854,12 +13772,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate169.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate168.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate169.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate168.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -13884,7 +13802,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate169.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate168.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13898,12 +13816,206 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate169.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate168.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate169.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate168.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+else {
+validate168.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate168.errors = vErrors;
+return errors === 0;
+}
+
+export const RoomsEvents_path = validate169;
+const schema304 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"}},"required":["roomId"],"$id":"spec://export/RoomsEvents_path"};
+const schema305 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]*|inbox:.+)$"};
+const pattern98 = new RegExp("^([a-z0-9._-]*|inbox:.+)$", "");
+
+function validate169(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/RoomsEvents_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.roomId === undefined) && (missing0 = "roomId")){
+validate169.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.roomId !== undefined){
+let data0 = data.roomId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate169.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["roomId"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern98.test(data0)){
+validate169.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 261 && func3(data0) > 261){
+validate169.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate169.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate169.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate169.errors = vErrors;
+return errors === 0;
+}
+
+export const RoomsEvents_query = validate170;
+const schema306 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"event":{"description":"Names of the events to return, separated by commas; `*` for all. By default, pages have all events, and streams those of\n`defaultSubscriptions`.","type":"string","minLength":1,"maxLength":1000,"pattern":"^[A-Za-z0-9._:/,*-]*$"},"order":{"description":"Order of the events in pages.","type":"string","enum":["oldest","newest"],"default":"oldest"},"afterSeq":{"allOf":[{"x-numeral":"integer"},{"description":"Return only events after this sequence number. Ignored if `Last-Event-ID` is given.","$ref":"spec://protocol/#/$defs/Count"}]},"epoch":{"description":"Epoch of the log that `afterSeq` or `Last-Event-ID` refers to. If the log has a different epoch now, all its events are returned.","$ref":"spec://protocol/#/$defs/Epoch"}},"required":[],"$id":"spec://export/RoomsEvents_query"};
+const pattern99 = new RegExp("^[A-Za-z0-9._:/,*-]*$", "");
+
+function validate170(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/RoomsEvents_query" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 50;
+}
+if(data.order === undefined){
+data.order = "oldest";
+}
+let data0 = data.limit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string" && !func2(data0, "integer")){
+validate170.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid1 = _errs2 === errors;
+if(valid1){
+const _errs3 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 === "boolean" || data0 === null
+              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
+coerced0 = +data0;
+}
+else {
+validate170.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["limit"] = coerced0;
+}
+}
+}
+if(errors === _errs3){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 200 || isNaN(data0)){
+validate170.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate170.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid1 = _errs3 === errors;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data1 = data.cursor;
+const _errs5 = errors;
+const _errs6 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate170.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["cursor"] = coerced1;
+}
+}
+}
+if(errors === _errs6){
+if(typeof data1 === "string"){
+if(data1.length > 512 && func3(data1) > 512){
+validate170.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate170.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -13929,7 +14041,7 @@ else if(data2 === null){
 coerced2 = "";
 }
 else {
-validate169.errors = [{instancePath:instancePath+"/event",schemaPath:"#/properties/event/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate170.errors = [{instancePath:instancePath+"/event",schemaPath:"#/properties/event/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13943,17 +14055,17 @@ data["event"] = coerced2;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern99.test(data2)){
-validate169.errors = [{instancePath:instancePath+"/event",schemaPath:"#/properties/event/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/,*-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/,*-]*$"+"\""}];
+validate170.errors = [{instancePath:instancePath+"/event",schemaPath:"#/properties/event/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/,*-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/,*-]*$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 1000 && func3(data2) > 1000){
-validate169.errors = [{instancePath:instancePath+"/event",schemaPath:"#/properties/event/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
+validate170.errors = [{instancePath:instancePath+"/event",schemaPath:"#/properties/event/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 1000 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate169.errors = [{instancePath:instancePath+"/event",schemaPath:"#/properties/event/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate170.errors = [{instancePath:instancePath+"/event",schemaPath:"#/properties/event/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -13979,7 +14091,7 @@ else if(data3 === null){
 coerced3 = "";
 }
 else {
-validate169.errors = [{instancePath:instancePath+"/order",schemaPath:"#/properties/order/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate170.errors = [{instancePath:instancePath+"/order",schemaPath:"#/properties/order/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13991,7 +14103,7 @@ data["order"] = coerced3;
 }
 }
 if(!((data3 === "oldest") || (data3 === "newest"))){
-validate169.errors = [{instancePath:instancePath+"/order",schemaPath:"#/properties/order/enum",keyword:"enum",params:{allowedValues: schema304.properties.order.enum},message:"must be equal to one of the allowed values"}];
+validate170.errors = [{instancePath:instancePath+"/order",schemaPath:"#/properties/order/enum",keyword:"enum",params:{allowedValues: schema306.properties.order.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs10 === errors;
@@ -14001,7 +14113,7 @@ let data4 = data.afterSeq;
 const _errs12 = errors;
 const _errs13 = errors;
 if(typeof data4 === "string" && !func2(data4, "integer")){
-validate169.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"#/properties/afterSeq/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate170.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"#/properties/afterSeq/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid3 = _errs13 === errors;
@@ -14017,7 +14129,7 @@ if(dataType4 === "boolean" || data4 === null
 coerced4 = +data4;
 }
 else {
-validate169.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate170.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -14031,7 +14143,7 @@ data["afterSeq"] = coerced4;
 if(errors === _errs15){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 < 0 || isNaN(data4)){
-validate169.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate170.errors = [{instancePath:instancePath+"/afterSeq",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -14059,7 +14171,7 @@ else if(data5 === null){
 coerced5 = "";
 }
 else {
-validate169.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate170.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -14073,12 +14185,12 @@ data["epoch"] = coerced5;
 if(errors === _errs18){
 if(typeof data5 === "string"){
 if(data5.length > 64 && func3(data5) > 64){
-validate169.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate170.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data5.length < 1){
-validate169.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate170.errors = [{instancePath:instancePath+"/epoch",schemaPath:"spec://protocol/#/$defs/Epoch/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -14096,18 +14208,18 @@ var valid0 = true;
 }
 }
 else {
-validate169.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate170.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate169.errors = vErrors;
+validate170.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsEvents_header = validate170;
-const schema308 = {"type":"object","properties":{"last-event-id":{"allOf":[{"x-numeral":"integer"},{"description":"Sequence number of the last event that the client has received. An empty value is ignored.","$ref":"spec://protocol/#/$defs/Count"}]}},"required":[],"$id":"spec://export/RoomsEvents_header"};
+export const RoomsEvents_header = validate171;
+const schema310 = {"type":"object","properties":{"last-event-id":{"allOf":[{"x-numeral":"integer"},{"description":"Sequence number of the last event that the client has received. An empty value is ignored.","$ref":"spec://protocol/#/$defs/Count"}]}},"required":[],"$id":"spec://export/RoomsEvents_header"};
 
-function validate170(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate171(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsEvents_header" */;
 let vErrors = null;
 let errors = 0;
@@ -14117,7 +14229,7 @@ if(data["last-event-id"] !== undefined){
 let data0 = data["last-event-id"];
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate170.errors = [{instancePath:instancePath+"/last-event-id",schemaPath:"#/properties/last-event-id/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate171.errors = [{instancePath:instancePath+"/last-event-id",schemaPath:"#/properties/last-event-id/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -14133,7 +14245,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate170.errors = [{instancePath:instancePath+"/last-event-id",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate171.errors = [{instancePath:instancePath+"/last-event-id",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -14147,7 +14259,7 @@ data["last-event-id"] = coerced0;
 if(errors === _errs4){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 < 0 || isNaN(data0)){
-validate170.errors = [{instancePath:instancePath+"/last-event-id",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate171.errors = [{instancePath:instancePath+"/last-event-id",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -14157,18 +14269,18 @@ var valid1 = _errs3 === errors;
 }
 }
 else {
-validate170.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate171.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate170.errors = vErrors;
+validate171.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsTrigger_path = validate171;
-const schema310 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"}},"required":["roomId"],"$id":"spec://export/RoomsTrigger_path"};
+export const RoomsTrigger_path = validate172;
+const schema312 = {"type":"object","properties":{"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"}},"required":["roomId"],"$id":"spec://export/RoomsTrigger_path"};
 
-function validate171(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate172(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsTrigger_path" */;
 let vErrors = null;
 let errors = 0;
@@ -14176,7 +14288,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.roomId === undefined) && (missing0 = "roomId")){
-validate171.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate172.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -14194,7 +14306,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate171.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate172.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -14208,17 +14320,17 @@ data["roomId"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern98.test(data0)){
-validate171.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
+validate172.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 261 && func3(data0) > 261){
-validate171.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
+validate172.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 261 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate171.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate172.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -14229,18 +14341,18 @@ return false;
 }
 }
 else {
-validate171.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate172.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate171.errors = vErrors;
+validate172.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsTrigger_header = validate172;
-const schema312 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/RoomsTrigger_header"};
+export const RoomsTrigger_header = validate173;
+const schema314 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/RoomsTrigger_header"};
 
-function validate172(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate173(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsTrigger_header" */;
 let vErrors = null;
 let errors = 0;
@@ -14260,7 +14372,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate172.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate173.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -14274,12 +14386,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate172.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate173.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate172.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate173.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -14288,18 +14400,18 @@ return false;
 }
 }
 else {
-validate172.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate173.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate172.errors = vErrors;
+validate173.errors = vErrors;
 return errors === 0;
 }
 
-export const ApiKeysList_query = validate173;
-const schema313 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/ApiKeysList_query"};
+export const ApiKeysList_query = validate174;
+const schema315 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/ApiKeysList_query"};
 
-function validate173(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate174(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -14312,7 +14424,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate173.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate174.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -14327,7 +14439,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate173.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate174.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -14341,12 +14453,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate173.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate174.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate173.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate174.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -14371,7 +14483,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate173.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate174.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -14385,12 +14497,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate173.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate174.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate173.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate174.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -14404,68 +14516,6 @@ var valid0 = true;
 }
 }
 else {
-validate173.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate173.errors = vErrors;
-return errors === 0;
-}
-
-export const ApiKeysRead_path = validate174;
-const schema315 = {"type":"object","properties":{"apiKeyId":{"$ref":"spec://protocol/#/$defs/ApiKeyId"}},"required":["apiKeyId"],"$id":"spec://export/ApiKeysRead_path"};
-const schema316 = {"description":"ID of an API key, assigned by the gateway. It is also the part of the key after `dim_`, by which people recognize it.","type":"string","pattern":"^[a-z0-9]{8}$"};
-const pattern101 = new RegExp("^[a-z0-9]{8}$", "");
-
-function validate174(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ApiKeysRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.apiKeyId === undefined) && (missing0 = "apiKeyId")){
-validate174.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.apiKeyId !== undefined){
-let data0 = data.apiKeyId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate174.errors = [{instancePath:instancePath+"/apiKeyId",schemaPath:"spec://protocol/#/$defs/ApiKeyId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["apiKeyId"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern101.test(data0)){
-validate174.errors = [{instancePath:instancePath+"/apiKeyId",schemaPath:"spec://protocol/#/$defs/ApiKeyId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9]{8}$"},message:"must match pattern \""+"^[a-z0-9]{8}$"+"\""}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
 validate174.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -14474,11 +14524,13 @@ validate174.errors = vErrors;
 return errors === 0;
 }
 
-export const ApiKeysUpdate_path = validate175;
-const schema317 = {"type":"object","properties":{"apiKeyId":{"$ref":"spec://protocol/#/$defs/ApiKeyId"}},"required":["apiKeyId"],"$id":"spec://export/ApiKeysUpdate_path"};
+export const ApiKeysRead_path = validate175;
+const schema317 = {"type":"object","properties":{"apiKeyId":{"$ref":"spec://protocol/#/$defs/ApiKeyId"}},"required":["apiKeyId"],"$id":"spec://export/ApiKeysRead_path"};
+const schema318 = {"description":"ID of an API key, assigned by the gateway. It is also the part of the key after `dim_`, by which people recognize it.","type":"string","pattern":"^[a-z0-9]{8}$"};
+const pattern101 = new RegExp("^[a-z0-9]{8}$", "");
 
 function validate175(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ApiKeysUpdate_path" */;
+/*# sourceURL="spec://export/ApiKeysRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -14534,10 +14586,70 @@ validate175.errors = vErrors;
 return errors === 0;
 }
 
-export const ApiKeysUpdate_header = validate176;
-const schema319 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/ApiKeysUpdate_header"};
+export const ApiKeysUpdate_path = validate176;
+const schema319 = {"type":"object","properties":{"apiKeyId":{"$ref":"spec://protocol/#/$defs/ApiKeyId"}},"required":["apiKeyId"],"$id":"spec://export/ApiKeysUpdate_path"};
 
 function validate176(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/ApiKeysUpdate_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.apiKeyId === undefined) && (missing0 = "apiKeyId")){
+validate176.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.apiKeyId !== undefined){
+let data0 = data.apiKeyId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate176.errors = [{instancePath:instancePath+"/apiKeyId",schemaPath:"spec://protocol/#/$defs/ApiKeyId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["apiKeyId"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern101.test(data0)){
+validate176.errors = [{instancePath:instancePath+"/apiKeyId",schemaPath:"spec://protocol/#/$defs/ApiKeyId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9]{8}$"},message:"must match pattern \""+"^[a-z0-9]{8}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate176.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate176.errors = vErrors;
+return errors === 0;
+}
+
+export const ApiKeysUpdate_header = validate177;
+const schema321 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/ApiKeysUpdate_header"};
+
+function validate177(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysUpdate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -14557,7 +14669,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate176.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate177.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -14588,7 +14700,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate176.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate177.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -14607,18 +14719,18 @@ var valid0 = true;
 }
 }
 else {
-validate176.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate177.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate176.errors = vErrors;
+validate177.errors = vErrors;
 return errors === 0;
 }
 
-export const ApiKeysDelete_path = validate177;
-const schema320 = {"type":"object","properties":{"apiKeyId":{"$ref":"spec://protocol/#/$defs/ApiKeyId"}},"required":["apiKeyId"],"$id":"spec://export/ApiKeysDelete_path"};
+export const ApiKeysDelete_path = validate178;
+const schema322 = {"type":"object","properties":{"apiKeyId":{"$ref":"spec://protocol/#/$defs/ApiKeyId"}},"required":["apiKeyId"],"$id":"spec://export/ApiKeysDelete_path"};
 
-function validate177(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate178(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysDelete_path" */;
 let vErrors = null;
 let errors = 0;
@@ -14626,7 +14738,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.apiKeyId === undefined) && (missing0 = "apiKeyId")){
-validate177.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate178.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -14644,7 +14756,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate177.errors = [{instancePath:instancePath+"/apiKeyId",schemaPath:"spec://protocol/#/$defs/ApiKeyId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate178.errors = [{instancePath:instancePath+"/apiKeyId",schemaPath:"spec://protocol/#/$defs/ApiKeyId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -14658,7 +14770,7 @@ data["apiKeyId"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern101.test(data0)){
-validate177.errors = [{instancePath:instancePath+"/apiKeyId",schemaPath:"spec://protocol/#/$defs/ApiKeyId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9]{8}$"},message:"must match pattern \""+"^[a-z0-9]{8}$"+"\""}];
+validate178.errors = [{instancePath:instancePath+"/apiKeyId",schemaPath:"spec://protocol/#/$defs/ApiKeyId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9]{8}$"},message:"must match pattern \""+"^[a-z0-9]{8}$"+"\""}];
 return false;
 }
 }
@@ -14667,18 +14779,18 @@ return false;
 }
 }
 else {
-validate177.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate178.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate177.errors = vErrors;
+validate178.errors = vErrors;
 return errors === 0;
 }
 
-export const ApiKeysDelete_header = validate178;
-const schema322 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/ApiKeysDelete_header"};
+export const ApiKeysDelete_header = validate179;
+const schema324 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/ApiKeysDelete_header"};
 
-function validate178(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate179(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysDelete_header" */;
 let vErrors = null;
 let errors = 0;
@@ -14698,7 +14810,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate178.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate179.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -14729,7 +14841,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate178.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate179.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -14748,18 +14860,18 @@ var valid0 = true;
 }
 }
 else {
-validate178.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate179.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate178.errors = vErrors;
+validate179.errors = vErrors;
 return errors === 0;
 }
 
-export const ApiKeysRotate_path = validate179;
-const schema323 = {"type":"object","properties":{"apiKeyId":{"$ref":"spec://protocol/#/$defs/ApiKeyId"}},"required":["apiKeyId"],"$id":"spec://export/ApiKeysRotate_path"};
+export const ApiKeysRotate_path = validate180;
+const schema325 = {"type":"object","properties":{"apiKeyId":{"$ref":"spec://protocol/#/$defs/ApiKeyId"}},"required":["apiKeyId"],"$id":"spec://export/ApiKeysRotate_path"};
 
-function validate179(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate180(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysRotate_path" */;
 let vErrors = null;
 let errors = 0;
@@ -14767,7 +14879,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.apiKeyId === undefined) && (missing0 = "apiKeyId")){
-validate179.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate180.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -14785,7 +14897,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate179.errors = [{instancePath:instancePath+"/apiKeyId",schemaPath:"spec://protocol/#/$defs/ApiKeyId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate180.errors = [{instancePath:instancePath+"/apiKeyId",schemaPath:"spec://protocol/#/$defs/ApiKeyId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -14799,7 +14911,7 @@ data["apiKeyId"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern101.test(data0)){
-validate179.errors = [{instancePath:instancePath+"/apiKeyId",schemaPath:"spec://protocol/#/$defs/ApiKeyId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9]{8}$"},message:"must match pattern \""+"^[a-z0-9]{8}$"+"\""}];
+validate180.errors = [{instancePath:instancePath+"/apiKeyId",schemaPath:"spec://protocol/#/$defs/ApiKeyId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9]{8}$"},message:"must match pattern \""+"^[a-z0-9]{8}$"+"\""}];
 return false;
 }
 }
@@ -14808,18 +14920,18 @@ return false;
 }
 }
 else {
-validate179.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate180.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate179.errors = vErrors;
+validate180.errors = vErrors;
 return errors === 0;
 }
 
-export const RolesList_query = validate180;
-const schema325 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/RolesList_query"};
+export const RolesList_query = validate181;
+const schema327 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/RolesList_query"};
 
-function validate180(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate181(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RolesList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -14832,7 +14944,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate180.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate181.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -14847,7 +14959,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate180.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate181.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -14861,12 +14973,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate180.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate181.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate180.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate181.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -14891,7 +15003,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate180.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate181.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -14905,12 +15017,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate180.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate181.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate180.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate181.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -14924,80 +15036,6 @@ var valid0 = true;
 }
 }
 else {
-validate180.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate180.errors = vErrors;
-return errors === 0;
-}
-
-export const RolesRead_path = validate181;
-const schema327 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["name"],"$id":"spec://export/RolesRead_path"};
-const schema328 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
-const pattern105 = new RegExp("^[a-z][a-z0-9_-]*$", "");
-
-function validate181(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RolesRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-validate181.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate181.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["name"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern105.test(data0)){
-validate181.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func3(data0) > 64){
-validate181.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate181.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
 validate181.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -15006,11 +15044,13 @@ validate181.errors = vErrors;
 return errors === 0;
 }
 
-export const RolesWrite_path = validate182;
-const schema329 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["name"],"$id":"spec://export/RolesWrite_path"};
+export const RolesRead_path = validate182;
+const schema329 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["name"],"$id":"spec://export/RolesRead_path"};
+const schema330 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const pattern105 = new RegExp("^[a-z][a-z0-9_-]*$", "");
 
 function validate182(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RolesWrite_path" */;
+/*# sourceURL="spec://export/RolesRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15078,10 +15118,82 @@ validate182.errors = vErrors;
 return errors === 0;
 }
 
-export const RolesWrite_header = validate183;
-const schema331 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/RolesWrite_header"};
+export const RolesWrite_path = validate183;
+const schema331 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["name"],"$id":"spec://export/RolesWrite_path"};
 
 function validate183(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/RolesWrite_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+validate183.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate183.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["name"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern105.test(data0)){
+validate183.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func3(data0) > 64){
+validate183.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate183.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate183.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate183.errors = vErrors;
+return errors === 0;
+}
+
+export const RolesWrite_header = validate184;
+const schema333 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/RolesWrite_header"};
+
+function validate184(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RolesWrite_header" */;
 let vErrors = null;
 let errors = 0;
@@ -15101,7 +15213,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate183.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate184.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -15132,7 +15244,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate183.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate184.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -15151,18 +15263,18 @@ var valid0 = true;
 }
 }
 else {
-validate183.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate184.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate183.errors = vErrors;
+validate184.errors = vErrors;
 return errors === 0;
 }
 
-export const RolesDelete_path = validate184;
-const schema332 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["name"],"$id":"spec://export/RolesDelete_path"};
+export const RolesDelete_path = validate185;
+const schema334 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["name"],"$id":"spec://export/RolesDelete_path"};
 
-function validate184(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate185(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RolesDelete_path" */;
 let vErrors = null;
 let errors = 0;
@@ -15170,7 +15282,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate184.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate185.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -15188,7 +15300,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate184.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate185.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -15202,17 +15314,17 @@ data["name"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern105.test(data0)){
-validate184.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
+validate185.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func3(data0) > 64){
-validate184.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate185.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate184.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate185.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -15223,18 +15335,18 @@ return false;
 }
 }
 else {
-validate184.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate185.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate184.errors = vErrors;
+validate185.errors = vErrors;
 return errors === 0;
 }
 
-export const RolesDelete_header = validate185;
-const schema334 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/RolesDelete_header"};
+export const RolesDelete_header = validate186;
+const schema336 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/RolesDelete_header"};
 
-function validate185(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate186(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RolesDelete_header" */;
 let vErrors = null;
 let errors = 0;
@@ -15254,7 +15366,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate185.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate186.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -15285,7 +15397,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate185.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate186.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -15304,21 +15416,21 @@ var valid0 = true;
 }
 }
 else {
-validate185.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate186.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate185.errors = vErrors;
+validate186.errors = vErrors;
 return errors === 0;
 }
 
-export const JobsList_query = validate186;
-const schema335 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"state":{"description":"State of the jobs. All by default.","$ref":"spec://protocol/#/$defs/JobState"},"type":{"description":"Type of the jobs. All by default.","$ref":"spec://protocol/#/$defs/JobType"}},"required":[],"$id":"spec://export/JobsList_query"};
-const schema337 = {"description":"State of a job.","type":"string","enum":["queued","running","done","failed","dead","cancelled"]};
-const schema338 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
+export const JobsList_query = validate187;
+const schema337 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"state":{"description":"State of the jobs. All by default.","$ref":"spec://protocol/#/$defs/JobState"},"type":{"description":"Type of the jobs. All by default.","$ref":"spec://protocol/#/$defs/JobType"}},"required":[],"$id":"spec://export/JobsList_query"};
+const schema339 = {"description":"State of a job.","type":"string","enum":["queued","running","done","failed","dead","cancelled"]};
+const schema340 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
 const pattern108 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$", "");
 
-function validate186(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate187(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/JobsList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -15331,7 +15443,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate186.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate187.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -15346,7 +15458,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate186.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate187.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -15360,12 +15472,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate186.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate187.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate186.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate187.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -15390,7 +15502,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate186.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate187.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -15404,12 +15516,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate186.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate187.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate186.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate187.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -15435,7 +15547,7 @@ else if(data2 === null){
 coerced2 = "";
 }
 else {
-validate186.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/JobState/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate187.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/JobState/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -15447,7 +15559,7 @@ data["state"] = coerced2;
 }
 }
 if(!((((((data2 === "queued") || (data2 === "running")) || (data2 === "done")) || (data2 === "failed")) || (data2 === "dead")) || (data2 === "cancelled"))){
-validate186.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/JobState/enum",keyword:"enum",params:{allowedValues: schema337.enum},message:"must be equal to one of the allowed values"}];
+validate187.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/JobState/enum",keyword:"enum",params:{allowedValues: schema339.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs8 === errors;
@@ -15471,7 +15583,7 @@ else if(data3 === null){
 coerced3 = "";
 }
 else {
-validate186.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate187.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -15485,7 +15597,7 @@ data["type"] = coerced3;
 if(errors === _errs12){
 if(typeof data3 === "string"){
 if(!pattern108.test(data3)){
-validate186.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{pattern: "^[a-z_]{1,50}[.][a-z_]{1,49}$"},message:"must match pattern \""+"^[a-z_]{1,50}[.][a-z_]{1,49}$"+"\""}];
+validate187.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{pattern: "^[a-z_]{1,50}[.][a-z_]{1,49}$"},message:"must match pattern \""+"^[a-z_]{1,50}[.][a-z_]{1,49}$"+"\""}];
 return false;
 }
 }
@@ -15500,70 +15612,6 @@ var valid0 = true;
 }
 }
 else {
-validate186.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate186.errors = vErrors;
-return errors === 0;
-}
-
-export const JobsRead_path = validate187;
-const schema339 = {"type":"object","properties":{"jobId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["jobId"],"$id":"spec://export/JobsRead_path"};
-const schema340 = {"description":"ID of a job, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-
-function validate187(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/JobsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.jobId === undefined) && (missing0 = "jobId")){
-validate187.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.jobId !== undefined){
-let data0 = data.jobId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate187.errors = [{instancePath:instancePath+"/jobId",schemaPath:"spec://protocol/#/$defs/JobId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["jobId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "jobId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate187.errors = [{instancePath:instancePath+"/jobId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
 validate187.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -15572,11 +15620,12 @@ validate187.errors = vErrors;
 return errors === 0;
 }
 
-export const JobsCancel_path = validate188;
-const schema341 = {"type":"object","properties":{"jobId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["jobId"],"$id":"spec://export/JobsCancel_path"};
+export const JobsRead_path = validate188;
+const schema341 = {"type":"object","properties":{"jobId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["jobId"],"$id":"spec://export/JobsRead_path"};
+const schema342 = {"description":"ID of a job, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate188(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/JobsCancel_path" */;
+/*# sourceURL="spec://export/JobsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15635,10 +15684,73 @@ validate188.errors = vErrors;
 return errors === 0;
 }
 
-export const JobsCancel_header = validate189;
-const schema343 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/JobsCancel_header"};
+export const JobsCancel_path = validate189;
+const schema343 = {"type":"object","properties":{"jobId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["jobId"],"$id":"spec://export/JobsCancel_path"};
 
 function validate189(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/JobsCancel_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.jobId === undefined) && (missing0 = "jobId")){
+validate189.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.jobId !== undefined){
+let data0 = data.jobId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate189.errors = [{instancePath:instancePath+"/jobId",schemaPath:"spec://protocol/#/$defs/JobId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["jobId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "jobId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate189.errors = [{instancePath:instancePath+"/jobId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate189.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate189.errors = vErrors;
+return errors === 0;
+}
+
+export const JobsCancel_header = validate190;
+const schema345 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/JobsCancel_header"};
+
+function validate190(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/JobsCancel_header" */;
 let vErrors = null;
 let errors = 0;
@@ -15658,7 +15770,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate189.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate190.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -15672,12 +15784,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate189.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate190.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate189.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate190.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -15686,18 +15798,18 @@ return false;
 }
 }
 else {
-validate189.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate190.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate189.errors = vErrors;
+validate190.errors = vErrors;
 return errors === 0;
 }
 
-export const JobsRetry_path = validate190;
-const schema344 = {"type":"object","properties":{"jobId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["jobId"],"$id":"spec://export/JobsRetry_path"};
+export const JobsRetry_path = validate191;
+const schema346 = {"type":"object","properties":{"jobId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["jobId"],"$id":"spec://export/JobsRetry_path"};
 
-function validate190(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate191(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/JobsRetry_path" */;
 let vErrors = null;
 let errors = 0;
@@ -15705,7 +15817,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.jobId === undefined) && (missing0 = "jobId")){
-validate190.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate191.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -15723,7 +15835,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate190.errors = [{instancePath:instancePath+"/jobId",schemaPath:"spec://protocol/#/$defs/JobId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate191.errors = [{instancePath:instancePath+"/jobId",schemaPath:"spec://protocol/#/$defs/JobId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -15740,66 +15852,7 @@ func19(data0, data, "jobId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate190.errors = [{instancePath:instancePath+"/jobId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
-validate190.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate190.errors = vErrors;
-return errors === 0;
-}
-
-export const JobsRetry_header = validate191;
-const schema346 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/JobsRetry_header"};
-
-function validate191(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/JobsRetry_header" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data["idempotency-key"] !== undefined){
-let data0 = data["idempotency-key"];
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate191.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["idempotency-key"] = coerced0;
-}
-}
-}
-if(errors === _errs1){
-if(typeof data0 === "string"){
-if(data0.length > 255 && func3(data0) > 255){
-validate191.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate191.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate191.errors = [{instancePath:instancePath+"/jobId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -15816,11 +15869,11 @@ validate191.errors = vErrors;
 return errors === 0;
 }
 
-export const JobsRetryAll_header = validate192;
-const schema347 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/JobsRetryAll_header"};
+export const JobsRetry_header = validate192;
+const schema348 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/JobsRetry_header"};
 
 function validate192(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/JobsRetryAll_header" */;
+/*# sourceURL="spec://export/JobsRetry_header" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -15875,10 +15928,69 @@ validate192.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsList_query = validate193;
-const schema348 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"projectId":{"description":"Project whose agents `enabled` refers to.","$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"description":"Session whose agent `enabled` refers to.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsList_query"};
+export const JobsRetryAll_header = validate193;
+const schema349 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/JobsRetryAll_header"};
 
 function validate193(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/JobsRetryAll_header" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data["idempotency-key"] !== undefined){
+let data0 = data["idempotency-key"];
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate193.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["idempotency-key"] = coerced0;
+}
+}
+}
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 255 && func3(data0) > 255){
+validate193.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate193.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate193.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate193.errors = vErrors;
+return errors === 0;
+}
+
+export const SkillsList_query = validate194;
+const schema350 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"projectId":{"description":"Project whose agents `enabled` refers to.","$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"description":"Session whose agent `enabled` refers to.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsList_query"};
+
+function validate194(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -15891,7 +16003,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate193.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate194.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -15906,7 +16018,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate193.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate194.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -15920,12 +16032,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate193.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate194.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate193.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate194.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -15950,7 +16062,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate193.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate194.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -15964,12 +16076,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate193.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate194.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate193.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate194.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -15996,7 +16108,7 @@ else if(data2 === null){
 coerced2 = "";
 }
 else {
-validate193.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate194.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16013,7 +16125,7 @@ func19(data2, data, "projectId");
 if(errors === _errs9){
 if(typeof data2 === "string"){
 if(!pattern8.test(data2)){
-validate193.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate194.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -16039,7 +16151,7 @@ else if(data3 === null){
 coerced3 = "";
 }
 else {
-validate193.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate194.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16056,7 +16168,7 @@ func19(data3, data, "sessionId");
 if(errors === _errs12){
 if(typeof data3 === "string"){
 if(!pattern8.test(data3)){
-validate193.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate194.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -16071,18 +16183,18 @@ var valid0 = true;
 }
 }
 else {
-validate193.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate194.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate193.errors = vErrors;
+validate194.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsCreate_header = validate194;
-const schema352 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/SkillsCreate_header"};
+export const SkillsCreate_header = validate195;
+const schema354 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/SkillsCreate_header"};
 
-function validate194(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate195(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsCreate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -16102,7 +16214,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate194.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate195.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16116,76 +16228,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate194.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate195.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate194.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
-validate194.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate194.errors = vErrors;
-return errors === 0;
-}
-
-export const SkillsRead_path = validate195;
-const schema353 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsRead_path"};
-const schema354 = {"description":"ID of a skill, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-
-function validate195(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SkillsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.skillId === undefined) && (missing0 = "skillId")){
-validate195.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.skillId !== undefined){
-let data0 = data.skillId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate195.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["skillId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "skillId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate195.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate195.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -16202,11 +16250,12 @@ validate195.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsReplace_path = validate196;
-const schema355 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsReplace_path"};
+export const SkillsRead_path = validate196;
+const schema355 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsRead_path"};
+const schema356 = {"description":"ID of a skill, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate196(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SkillsReplace_path" */;
+/*# sourceURL="spec://export/SkillsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -16265,10 +16314,73 @@ validate196.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsReplace_header = validate197;
-const schema357 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/SkillsReplace_header"};
+export const SkillsReplace_path = validate197;
+const schema357 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsReplace_path"};
 
 function validate197(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SkillsReplace_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.skillId === undefined) && (missing0 = "skillId")){
+validate197.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.skillId !== undefined){
+let data0 = data.skillId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate197.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["skillId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "skillId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate197.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate197.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate197.errors = vErrors;
+return errors === 0;
+}
+
+export const SkillsReplace_header = validate198;
+const schema359 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/SkillsReplace_header"};
+
+function validate198(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsReplace_header" */;
 let vErrors = null;
 let errors = 0;
@@ -16288,7 +16400,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate197.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate198.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16319,7 +16431,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate197.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate198.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16338,18 +16450,18 @@ var valid0 = true;
 }
 }
 else {
-validate197.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate198.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate197.errors = vErrors;
+validate198.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsDelete_path = validate198;
-const schema358 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsDelete_path"};
+export const SkillsDelete_path = validate199;
+const schema360 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsDelete_path"};
 
-function validate198(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate199(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsDelete_path" */;
 let vErrors = null;
 let errors = 0;
@@ -16357,7 +16469,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.skillId === undefined) && (missing0 = "skillId")){
-validate198.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate199.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -16375,7 +16487,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate198.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate199.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16392,7 +16504,7 @@ func19(data0, data, "skillId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate198.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate199.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -16401,18 +16513,18 @@ return false;
 }
 }
 else {
-validate198.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate199.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate198.errors = vErrors;
+validate199.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsDelete_header = validate199;
-const schema360 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/SkillsDelete_header"};
+export const SkillsDelete_header = validate200;
+const schema362 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/SkillsDelete_header"};
 
-function validate199(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate200(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsDelete_header" */;
 let vErrors = null;
 let errors = 0;
@@ -16432,7 +16544,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate199.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate200.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16463,7 +16575,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate199.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate200.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16482,69 +16594,6 @@ var valid0 = true;
 }
 }
 else {
-validate199.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate199.errors = vErrors;
-return errors === 0;
-}
-
-export const SkillsContent_path = validate200;
-const schema361 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsContent_path"};
-
-function validate200(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SkillsContent_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.skillId === undefined) && (missing0 = "skillId")){
-validate200.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.skillId !== undefined){
-let data0 = data.skillId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate200.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["skillId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "skillId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate200.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
 validate200.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -16553,11 +16602,11 @@ validate200.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsEnable_path = validate201;
-const schema363 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsEnable_path"};
+export const SkillsContent_path = validate201;
+const schema363 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsContent_path"};
 
 function validate201(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SkillsEnable_path" */;
+/*# sourceURL="spec://export/SkillsContent_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -16616,10 +16665,73 @@ validate201.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsEnable_header = validate202;
-const schema365 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/SkillsEnable_header"};
+export const SkillsEnable_path = validate202;
+const schema365 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsEnable_path"};
 
 function validate202(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SkillsEnable_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.skillId === undefined) && (missing0 = "skillId")){
+validate202.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.skillId !== undefined){
+let data0 = data.skillId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate202.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["skillId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "skillId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate202.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate202.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate202.errors = vErrors;
+return errors === 0;
+}
+
+export const SkillsEnable_header = validate203;
+const schema367 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/SkillsEnable_header"};
+
+function validate203(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsEnable_header" */;
 let vErrors = null;
 let errors = 0;
@@ -16639,7 +16751,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate202.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate203.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16653,12 +16765,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate202.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate203.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate202.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate203.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -16667,18 +16779,18 @@ return false;
 }
 }
 else {
-validate202.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate203.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate202.errors = vErrors;
+validate203.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsDisable_path = validate203;
-const schema366 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsDisable_path"};
+export const SkillsDisable_path = validate204;
+const schema368 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsDisable_path"};
 
-function validate203(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate204(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsDisable_path" */;
 let vErrors = null;
 let errors = 0;
@@ -16686,7 +16798,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.skillId === undefined) && (missing0 = "skillId")){
-validate203.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate204.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -16704,7 +16816,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate203.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate204.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16721,7 +16833,7 @@ func19(data0, data, "skillId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate203.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate204.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -16730,18 +16842,18 @@ return false;
 }
 }
 else {
-validate203.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate204.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate203.errors = vErrors;
+validate204.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsDisable_header = validate204;
-const schema368 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/SkillsDisable_header"};
+export const SkillsDisable_header = validate205;
+const schema370 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/SkillsDisable_header"};
 
-function validate204(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate205(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsDisable_header" */;
 let vErrors = null;
 let errors = 0;
@@ -16761,7 +16873,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate204.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate205.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16775,12 +16887,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate204.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate205.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate204.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate205.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -16789,18 +16901,18 @@ return false;
 }
 }
 else {
-validate204.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate205.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate204.errors = vErrors;
+validate205.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsReset_path = validate205;
-const schema369 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsReset_path"};
+export const SkillsReset_path = validate206;
+const schema371 = {"type":"object","properties":{"skillId":{"$ref":"spec://protocol/#/$defs/SkillId"}},"required":["skillId"],"$id":"spec://export/SkillsReset_path"};
 
-function validate205(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate206(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsReset_path" */;
 let vErrors = null;
 let errors = 0;
@@ -16808,7 +16920,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.skillId === undefined) && (missing0 = "skillId")){
-validate205.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate206.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -16826,7 +16938,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate205.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate206.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16843,7 +16955,7 @@ func19(data0, data, "skillId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate205.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate206.errors = [{instancePath:instancePath+"/skillId",schemaPath:"spec://protocol/#/$defs/SkillId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -16852,18 +16964,18 @@ return false;
 }
 }
 else {
-validate205.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate206.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate205.errors = vErrors;
+validate206.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsReset_header = validate206;
-const schema371 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/SkillsReset_header"};
+export const SkillsReset_header = validate207;
+const schema373 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/SkillsReset_header"};
 
-function validate206(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate207(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SkillsReset_header" */;
 let vErrors = null;
 let errors = 0;
@@ -16883,7 +16995,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate206.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate207.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -16897,520 +17009,13 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate206.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate207.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate206.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate207.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
-}
-}
-}
-}
-}
-}
-else {
-validate206.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate206.errors = vErrors;
-return errors === 0;
-}
-
-export const SearchFind_query = validate207;
-const schema372 = {"type":"object","properties":{"q":{"$ref":"spec://protocol/#/$defs/SearchQuery"},"type":{"description":"Kind of the results.","$ref":"spec://protocol/#/$defs/SearchType"},"sessionId":{"description":"Session whose name and messages are searched.","$ref":"spec://protocol/#/$defs/SessionId"},"agentType":{"description":"Agent of the sessions and automations.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of the sessions and automations.","$ref":"spec://protocol/#/$defs/ProjectId"},"userId":{"description":"User who wrote the message, created the resource, or caused the entry.","$ref":"spec://protocol/#/$defs/UserId"},"from":{"description":"Earliest time of a result.","$ref":"spec://protocol/#/$defs/Instant"},"to":{"description":"Time before which the results lie.","$ref":"spec://protocol/#/$defs/Instant"},"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"meaning":{"description":"Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model.","type":"boolean","default":true}},"required":["q"],"$id":"spec://export/SearchFind_query"};
-const schema373 = {"description":"Words that all have to occur, regardless of case and accents. A word also matches as the prefix of a longer one from two characters\non, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.","type":"string","minLength":1,"maxLength":256};
-const schema374 = {"description":"Kind of a search result.","type":"string","enum":["session","message","file","skill","automation","setting","entry"]};
-
-function validate207(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SearchFind_query" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.limit === undefined){
-data.limit = 50;
-}
-if(data.meaning === undefined){
-data.meaning = true;
-}
-let missing0;
-if((data.q === undefined) && (missing0 = "q")){
-validate207.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.q !== undefined){
-let data0 = data.q;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate207.errors = [{instancePath:instancePath+"/q",schemaPath:"spec://protocol/#/$defs/SearchQuery/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["q"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(data0.length > 256 && func3(data0) > 256){
-validate207.errors = [{instancePath:instancePath+"/q",schemaPath:"spec://protocol/#/$defs/SearchQuery/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate207.errors = [{instancePath:instancePath+"/q",schemaPath:"spec://protocol/#/$defs/SearchQuery/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.type !== undefined){
-let data1 = data.type;
-const _errs4 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate207.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/SearchType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["type"] = coerced1;
-}
-}
-}
-if(!(((((((data1 === "session") || (data1 === "message")) || (data1 === "file")) || (data1 === "skill")) || (data1 === "automation")) || (data1 === "setting")) || (data1 === "entry"))){
-validate207.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/SearchType/enum",keyword:"enum",params:{allowedValues: schema374.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sessionId !== undefined){
-let data2 = data.sessionId;
-const _errs7 = errors;
-const _errs8 = errors;
-if(typeof data2 !== "string"){
-let dataType2 = typeof data2;
-let coerced2 = undefined;
-if(!(coerced2 !== undefined)){
-if(dataType2 == "number" || dataType2 == "boolean"){
-coerced2 = "" + data2;
-}
-else if(data2 === null){
-coerced2 = "";
-}
-else {
-validate207.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced2 !== undefined){
-data2 = coerced2;
-if(data !== undefined){
-data["sessionId"] = coerced2;
-}
-}
-}
-if(typeof data2 === "string"){
-func19(data2, data, "sessionId");
-}
-if(errors === _errs8){
-if(typeof data2 === "string"){
-if(!pattern8.test(data2)){
-validate207.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-var valid0 = _errs7 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.agentType !== undefined){
-let data3 = data.agentType;
-const _errs10 = errors;
-const _errs11 = errors;
-if(typeof data3 !== "string"){
-let dataType3 = typeof data3;
-let coerced3 = undefined;
-if(!(coerced3 !== undefined)){
-if(dataType3 == "number" || dataType3 == "boolean"){
-coerced3 = "" + data3;
-}
-else if(data3 === null){
-coerced3 = "";
-}
-else {
-validate207.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced3 !== undefined){
-data3 = coerced3;
-if(data !== undefined){
-data["agentType"] = coerced3;
-}
-}
-}
-if(errors === _errs11){
-if(typeof data3 === "string"){
-if(!pattern69.test(data3)){
-validate207.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
-if(data3.length > 64 && func3(data3) > 64){
-validate207.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data3.length < 1){
-validate207.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.projectId !== undefined){
-let data4 = data.projectId;
-const _errs13 = errors;
-const _errs14 = errors;
-if(typeof data4 !== "string"){
-let dataType4 = typeof data4;
-let coerced4 = undefined;
-if(!(coerced4 !== undefined)){
-if(dataType4 == "number" || dataType4 == "boolean"){
-coerced4 = "" + data4;
-}
-else if(data4 === null){
-coerced4 = "";
-}
-else {
-validate207.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced4 !== undefined){
-data4 = coerced4;
-if(data !== undefined){
-data["projectId"] = coerced4;
-}
-}
-}
-if(typeof data4 === "string"){
-func19(data4, data, "projectId");
-}
-if(errors === _errs14){
-if(typeof data4 === "string"){
-if(!pattern8.test(data4)){
-validate207.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-var valid0 = _errs13 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.userId !== undefined){
-let data5 = data.userId;
-const _errs16 = errors;
-const _errs17 = errors;
-if(typeof data5 !== "string"){
-let dataType5 = typeof data5;
-let coerced5 = undefined;
-if(!(coerced5 !== undefined)){
-if(dataType5 == "number" || dataType5 == "boolean"){
-coerced5 = "" + data5;
-}
-else if(data5 === null){
-coerced5 = "";
-}
-else {
-validate207.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced5 !== undefined){
-data5 = coerced5;
-if(data !== undefined){
-data["userId"] = coerced5;
-}
-}
-}
-if(errors === _errs17){
-if(typeof data5 === "string"){
-if(data5.length > 255 && func3(data5) > 255){
-validate207.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
-return false;
-}
-else {
-if(data5.length < 1){
-validate207.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs16 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.from !== undefined){
-let data6 = data.from;
-const _errs19 = errors;
-const _errs20 = errors;
-if(typeof data6 !== "string"){
-let dataType6 = typeof data6;
-let coerced6 = undefined;
-if(!(coerced6 !== undefined)){
-if(dataType6 == "number" || dataType6 == "boolean"){
-coerced6 = "" + data6;
-}
-else if(data6 === null){
-coerced6 = "";
-}
-else {
-validate207.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced6 !== undefined){
-data6 = coerced6;
-if(data !== undefined){
-data["from"] = coerced6;
-}
-}
-}
-if(errors === _errs20){
-if(typeof data6 === "string"){
-if(!pattern0.test(data6)){
-validate207.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
-return false;
-}
-}
-}
-var valid0 = _errs19 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.to !== undefined){
-let data7 = data.to;
-const _errs22 = errors;
-const _errs23 = errors;
-if(typeof data7 !== "string"){
-let dataType7 = typeof data7;
-let coerced7 = undefined;
-if(!(coerced7 !== undefined)){
-if(dataType7 == "number" || dataType7 == "boolean"){
-coerced7 = "" + data7;
-}
-else if(data7 === null){
-coerced7 = "";
-}
-else {
-validate207.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced7 !== undefined){
-data7 = coerced7;
-if(data !== undefined){
-data["to"] = coerced7;
-}
-}
-}
-if(errors === _errs23){
-if(typeof data7 === "string"){
-if(!pattern0.test(data7)){
-validate207.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
-return false;
-}
-}
-}
-var valid0 = _errs22 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data8 = data.limit;
-const _errs25 = errors;
-const _errs26 = errors;
-if(typeof data8 === "string" && !func2(data8, "integer")){
-validate207.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
-return false;
-}
-var valid9 = _errs26 === errors;
-if(valid9){
-const _errs27 = errors;
-if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
-let dataType8 = typeof data8;
-let coerced8 = undefined;
-if(!(coerced8 !== undefined)){
-if(dataType8 === "boolean" || data8 === null
-              || (dataType8 === "string" && data8 && data8 == +data8 && !(data8 % 1))){
-coerced8 = +data8;
-}
-else {
-validate207.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-}
-if(coerced8 !== undefined){
-data8 = coerced8;
-if(data !== undefined){
-data["limit"] = coerced8;
-}
-}
-}
-if(errors === _errs27){
-if((typeof data8 == "number") && (isFinite(data8))){
-if(data8 > 200 || isNaN(data8)){
-validate207.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
-return false;
-}
-else {
-if(data8 < 1 || isNaN(data8)){
-validate207.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid9 = _errs27 === errors;
-}
-var valid0 = _errs25 === errors;
-if(valid0){
-if(data.cursor !== undefined){
-let data9 = data.cursor;
-const _errs29 = errors;
-const _errs30 = errors;
-if(typeof data9 !== "string"){
-let dataType9 = typeof data9;
-let coerced9 = undefined;
-if(!(coerced9 !== undefined)){
-if(dataType9 == "number" || dataType9 == "boolean"){
-coerced9 = "" + data9;
-}
-else if(data9 === null){
-coerced9 = "";
-}
-else {
-validate207.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced9 !== undefined){
-data9 = coerced9;
-if(data !== undefined){
-data["cursor"] = coerced9;
-}
-}
-}
-if(errors === _errs30){
-if(typeof data9 === "string"){
-if(data9.length > 512 && func3(data9) > 512){
-validate207.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
-return false;
-}
-else {
-if(data9.length < 1){
-validate207.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs29 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data10 = data.meaning;
-const _errs32 = errors;
-if(typeof data10 !== "boolean"){
-let coerced10 = undefined;
-if(!(coerced10 !== undefined)){
-if(data10 === "false" || data10 === 0 || data10 === null){
-coerced10 = false;
-}
-else if(data10 === "true" || data10 === 1){
-coerced10 = true;
-}
-else {
-validate207.errors = [{instancePath:instancePath+"/meaning",schemaPath:"#/properties/meaning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-}
-if(coerced10 !== undefined){
-data10 = coerced10;
-if(data !== undefined){
-data["meaning"] = coerced10;
-}
-}
-}
-var valid0 = _errs32 === errors;
-}
-}
-}
-}
-}
-}
 }
 }
 }
@@ -17426,17 +17031,22 @@ validate207.errors = vErrors;
 return errors === 0;
 }
 
-export const SearchSuggest_query = validate208;
-const schema382 = {"type":"object","properties":{"q":{"$ref":"spec://protocol/#/$defs/SearchQuery"},"type":{"description":"Kind of the results.","$ref":"spec://protocol/#/$defs/SearchType"},"sessionId":{"description":"Session whose name and messages are searched.","$ref":"spec://protocol/#/$defs/SessionId"},"agentType":{"description":"Agent of the sessions and automations.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of the sessions and automations.","$ref":"spec://protocol/#/$defs/ProjectId"},"userId":{"description":"User who wrote the message, created the resource, or caused the entry.","$ref":"spec://protocol/#/$defs/UserId"},"from":{"description":"Earliest time of a result.","$ref":"spec://protocol/#/$defs/Instant"},"to":{"description":"Time before which the results lie.","$ref":"spec://protocol/#/$defs/Instant"},"limit":{"default":8,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of suggestions.","type":"integer","minimum":1,"maximum":20}]}},"required":["q"],"$id":"spec://export/SearchSuggest_query"};
+export const SearchFind_query = validate208;
+const schema374 = {"type":"object","properties":{"q":{"$ref":"spec://protocol/#/$defs/SearchQuery"},"type":{"description":"Kind of the results.","$ref":"spec://protocol/#/$defs/SearchType"},"sessionId":{"description":"Session whose name and messages are searched.","$ref":"spec://protocol/#/$defs/SessionId"},"agentType":{"description":"Agent of the sessions and automations.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of the sessions and automations.","$ref":"spec://protocol/#/$defs/ProjectId"},"userId":{"description":"User who wrote the message, created the resource, or caused the entry.","$ref":"spec://protocol/#/$defs/UserId"},"from":{"description":"Earliest time of a result.","$ref":"spec://protocol/#/$defs/Instant"},"to":{"description":"Time before which the results lie.","$ref":"spec://protocol/#/$defs/Instant"},"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"meaning":{"description":"Whether to add results with a similar meaning. Has no effect with quotes in the query, or without an embedding model.","type":"boolean","default":true}},"required":["q"],"$id":"spec://export/SearchFind_query"};
+const schema375 = {"description":"Words that all have to occur, regardless of case and accents. A word also matches as the prefix of a longer one from two characters\non, and any part of it from three. Words in double quotes match only as a whole and in this order. Other punctuation separates words.","type":"string","minLength":1,"maxLength":256};
+const schema376 = {"description":"Kind of a search result.","type":"string","enum":["session","message","file","skill","automation","setting","entry"]};
 
 function validate208(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SearchSuggest_query" */;
+/*# sourceURL="spec://export/SearchFind_query" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.limit === undefined){
-data.limit = 8;
+data.limit = 50;
+}
+if(data.meaning === undefined){
+data.meaning = true;
 }
 let missing0;
 if((data.q === undefined) && (missing0 = "q")){
@@ -17516,7 +17126,7 @@ data["type"] = coerced1;
 }
 }
 if(!(((((((data1 === "session") || (data1 === "message")) || (data1 === "file")) || (data1 === "skill")) || (data1 === "automation")) || (data1 === "setting")) || (data1 === "entry"))){
-validate208.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/SearchType/enum",keyword:"enum",params:{allowedValues: schema374.enum},message:"must be equal to one of the allowed values"}];
+validate208.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/SearchType/enum",keyword:"enum",params:{allowedValues: schema376.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -17821,8 +17431,8 @@ data["limit"] = coerced8;
 }
 if(errors === _errs27){
 if((typeof data8 == "number") && (isFinite(data8))){
-if(data8 > 20 || isNaN(data8)){
-validate208.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 20},message:"must be <= 20"}];
+if(data8 > 200 || isNaN(data8)){
+validate208.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
@@ -17836,6 +17446,79 @@ return false;
 var valid9 = _errs27 === errors;
 }
 var valid0 = _errs25 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data9 = data.cursor;
+const _errs29 = errors;
+const _errs30 = errors;
+if(typeof data9 !== "string"){
+let dataType9 = typeof data9;
+let coerced9 = undefined;
+if(!(coerced9 !== undefined)){
+if(dataType9 == "number" || dataType9 == "boolean"){
+coerced9 = "" + data9;
+}
+else if(data9 === null){
+coerced9 = "";
+}
+else {
+validate208.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced9 !== undefined){
+data9 = coerced9;
+if(data !== undefined){
+data["cursor"] = coerced9;
+}
+}
+}
+if(errors === _errs30){
+if(typeof data9 === "string"){
+if(data9.length > 512 && func3(data9) > 512){
+validate208.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+return false;
+}
+else {
+if(data9.length < 1){
+validate208.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs29 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data10 = data.meaning;
+const _errs32 = errors;
+if(typeof data10 !== "boolean"){
+let coerced10 = undefined;
+if(!(coerced10 !== undefined)){
+if(data10 === "false" || data10 === 0 || data10 === null){
+coerced10 = false;
+}
+else if(data10 === "true" || data10 === 1){
+coerced10 = true;
+}
+else {
+validate208.errors = [{instancePath:instancePath+"/meaning",schemaPath:"#/properties/meaning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+}
+if(coerced10 !== undefined){
+data10 = coerced10;
+if(data !== undefined){
+data["meaning"] = coerced10;
+}
+}
+}
+var valid0 = _errs32 === errors;
+}
+}
 }
 }
 }
@@ -17855,10 +17538,439 @@ validate208.errors = vErrors;
 return errors === 0;
 }
 
-export const SignInProvidersList_query = validate209;
-const schema391 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/SignInProvidersList_query"};
+export const SearchSuggest_query = validate209;
+const schema384 = {"type":"object","properties":{"q":{"$ref":"spec://protocol/#/$defs/SearchQuery"},"type":{"description":"Kind of the results.","$ref":"spec://protocol/#/$defs/SearchType"},"sessionId":{"description":"Session whose name and messages are searched.","$ref":"spec://protocol/#/$defs/SessionId"},"agentType":{"description":"Agent of the sessions and automations.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of the sessions and automations.","$ref":"spec://protocol/#/$defs/ProjectId"},"userId":{"description":"User who wrote the message, created the resource, or caused the entry.","$ref":"spec://protocol/#/$defs/UserId"},"from":{"description":"Earliest time of a result.","$ref":"spec://protocol/#/$defs/Instant"},"to":{"description":"Time before which the results lie.","$ref":"spec://protocol/#/$defs/Instant"},"limit":{"default":8,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of suggestions.","type":"integer","minimum":1,"maximum":20}]}},"required":["q"],"$id":"spec://export/SearchSuggest_query"};
 
 function validate209(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SearchSuggest_query" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 8;
+}
+let missing0;
+if((data.q === undefined) && (missing0 = "q")){
+validate209.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.q !== undefined){
+let data0 = data.q;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate209.errors = [{instancePath:instancePath+"/q",schemaPath:"spec://protocol/#/$defs/SearchQuery/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["q"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 256 && func3(data0) > 256){
+validate209.errors = [{instancePath:instancePath+"/q",schemaPath:"spec://protocol/#/$defs/SearchQuery/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate209.errors = [{instancePath:instancePath+"/q",schemaPath:"spec://protocol/#/$defs/SearchQuery/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.type !== undefined){
+let data1 = data.type;
+const _errs4 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate209.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/SearchType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["type"] = coerced1;
+}
+}
+}
+if(!(((((((data1 === "session") || (data1 === "message")) || (data1 === "file")) || (data1 === "skill")) || (data1 === "automation")) || (data1 === "setting")) || (data1 === "entry"))){
+validate209.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/SearchType/enum",keyword:"enum",params:{allowedValues: schema376.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data2 = data.sessionId;
+const _errs7 = errors;
+const _errs8 = errors;
+if(typeof data2 !== "string"){
+let dataType2 = typeof data2;
+let coerced2 = undefined;
+if(!(coerced2 !== undefined)){
+if(dataType2 == "number" || dataType2 == "boolean"){
+coerced2 = "" + data2;
+}
+else if(data2 === null){
+coerced2 = "";
+}
+else {
+validate209.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced2 !== undefined){
+data2 = coerced2;
+if(data !== undefined){
+data["sessionId"] = coerced2;
+}
+}
+}
+if(typeof data2 === "string"){
+func19(data2, data, "sessionId");
+}
+if(errors === _errs8){
+if(typeof data2 === "string"){
+if(!pattern8.test(data2)){
+validate209.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.agentType !== undefined){
+let data3 = data.agentType;
+const _errs10 = errors;
+const _errs11 = errors;
+if(typeof data3 !== "string"){
+let dataType3 = typeof data3;
+let coerced3 = undefined;
+if(!(coerced3 !== undefined)){
+if(dataType3 == "number" || dataType3 == "boolean"){
+coerced3 = "" + data3;
+}
+else if(data3 === null){
+coerced3 = "";
+}
+else {
+validate209.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced3 !== undefined){
+data3 = coerced3;
+if(data !== undefined){
+data["agentType"] = coerced3;
+}
+}
+}
+if(errors === _errs11){
+if(typeof data3 === "string"){
+if(!pattern69.test(data3)){
+validate209.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data3.length > 64 && func3(data3) > 64){
+validate209.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate209.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.projectId !== undefined){
+let data4 = data.projectId;
+const _errs13 = errors;
+const _errs14 = errors;
+if(typeof data4 !== "string"){
+let dataType4 = typeof data4;
+let coerced4 = undefined;
+if(!(coerced4 !== undefined)){
+if(dataType4 == "number" || dataType4 == "boolean"){
+coerced4 = "" + data4;
+}
+else if(data4 === null){
+coerced4 = "";
+}
+else {
+validate209.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced4 !== undefined){
+data4 = coerced4;
+if(data !== undefined){
+data["projectId"] = coerced4;
+}
+}
+}
+if(typeof data4 === "string"){
+func19(data4, data, "projectId");
+}
+if(errors === _errs14){
+if(typeof data4 === "string"){
+if(!pattern8.test(data4)){
+validate209.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.userId !== undefined){
+let data5 = data.userId;
+const _errs16 = errors;
+const _errs17 = errors;
+if(typeof data5 !== "string"){
+let dataType5 = typeof data5;
+let coerced5 = undefined;
+if(!(coerced5 !== undefined)){
+if(dataType5 == "number" || dataType5 == "boolean"){
+coerced5 = "" + data5;
+}
+else if(data5 === null){
+coerced5 = "";
+}
+else {
+validate209.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced5 !== undefined){
+data5 = coerced5;
+if(data !== undefined){
+data["userId"] = coerced5;
+}
+}
+}
+if(errors === _errs17){
+if(typeof data5 === "string"){
+if(data5.length > 255 && func3(data5) > 255){
+validate209.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data5.length < 1){
+validate209.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.from !== undefined){
+let data6 = data.from;
+const _errs19 = errors;
+const _errs20 = errors;
+if(typeof data6 !== "string"){
+let dataType6 = typeof data6;
+let coerced6 = undefined;
+if(!(coerced6 !== undefined)){
+if(dataType6 == "number" || dataType6 == "boolean"){
+coerced6 = "" + data6;
+}
+else if(data6 === null){
+coerced6 = "";
+}
+else {
+validate209.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced6 !== undefined){
+data6 = coerced6;
+if(data !== undefined){
+data["from"] = coerced6;
+}
+}
+}
+if(errors === _errs20){
+if(typeof data6 === "string"){
+if(!pattern0.test(data6)){
+validate209.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs19 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.to !== undefined){
+let data7 = data.to;
+const _errs22 = errors;
+const _errs23 = errors;
+if(typeof data7 !== "string"){
+let dataType7 = typeof data7;
+let coerced7 = undefined;
+if(!(coerced7 !== undefined)){
+if(dataType7 == "number" || dataType7 == "boolean"){
+coerced7 = "" + data7;
+}
+else if(data7 === null){
+coerced7 = "";
+}
+else {
+validate209.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced7 !== undefined){
+data7 = coerced7;
+if(data !== undefined){
+data["to"] = coerced7;
+}
+}
+}
+if(errors === _errs23){
+if(typeof data7 === "string"){
+if(!pattern0.test(data7)){
+validate209.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data8 = data.limit;
+const _errs25 = errors;
+const _errs26 = errors;
+if(typeof data8 === "string" && !func2(data8, "integer")){
+validate209.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid9 = _errs26 === errors;
+if(valid9){
+const _errs27 = errors;
+if(!(((typeof data8 == "number") && (!(data8 % 1) && !isNaN(data8))) && (isFinite(data8)))){
+let dataType8 = typeof data8;
+let coerced8 = undefined;
+if(!(coerced8 !== undefined)){
+if(dataType8 === "boolean" || data8 === null
+              || (dataType8 === "string" && data8 && data8 == +data8 && !(data8 % 1))){
+coerced8 = +data8;
+}
+else {
+validate209.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced8 !== undefined){
+data8 = coerced8;
+if(data !== undefined){
+data["limit"] = coerced8;
+}
+}
+}
+if(errors === _errs27){
+if((typeof data8 == "number") && (isFinite(data8))){
+if(data8 > 20 || isNaN(data8)){
+validate209.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 20},message:"must be <= 20"}];
+return false;
+}
+else {
+if(data8 < 1 || isNaN(data8)){
+validate209.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid9 = _errs27 === errors;
+}
+var valid0 = _errs25 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate209.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate209.errors = vErrors;
+return errors === 0;
+}
+
+export const SignInProvidersList_query = validate210;
+const schema393 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/SignInProvidersList_query"};
+
+function validate210(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SignInProvidersList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -17871,7 +17983,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate209.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate210.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -17886,7 +17998,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate209.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate210.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -17900,12 +18012,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate209.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate210.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate209.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate210.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -17930,7 +18042,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate209.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate210.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -17944,12 +18056,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate209.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate210.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate209.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate210.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -17963,79 +18075,6 @@ var valid0 = true;
 }
 }
 else {
-validate209.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate209.errors = vErrors;
-return errors === 0;
-}
-
-export const SignInProvidersRead_path = validate210;
-const schema393 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/SignInProviderName"}},"required":["name"],"$id":"spec://export/SignInProvidersRead_path"};
-const schema394 = {"description":"Name of a single sign-on provider, chosen by the caller. Part of its redirect URL.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
-
-function validate210(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SignInProvidersRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-validate210.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate210.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["name"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern105.test(data0)){
-validate210.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func3(data0) > 64){
-validate210.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate210.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
 validate210.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -18044,11 +18083,12 @@ validate210.errors = vErrors;
 return errors === 0;
 }
 
-export const SignInProvidersWrite_path = validate211;
-const schema395 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/SignInProviderName"}},"required":["name"],"$id":"spec://export/SignInProvidersWrite_path"};
+export const SignInProvidersRead_path = validate211;
+const schema395 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/SignInProviderName"}},"required":["name"],"$id":"spec://export/SignInProvidersRead_path"};
+const schema396 = {"description":"Name of a single sign-on provider, chosen by the caller. Part of its redirect URL.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
 
 function validate211(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SignInProvidersWrite_path" */;
+/*# sourceURL="spec://export/SignInProvidersRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -18116,10 +18156,82 @@ validate211.errors = vErrors;
 return errors === 0;
 }
 
-export const SignInProvidersWrite_header = validate212;
-const schema397 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/SignInProvidersWrite_header"};
+export const SignInProvidersWrite_path = validate212;
+const schema397 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/SignInProviderName"}},"required":["name"],"$id":"spec://export/SignInProvidersWrite_path"};
 
 function validate212(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SignInProvidersWrite_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+validate212.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate212.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["name"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern105.test(data0)){
+validate212.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func3(data0) > 64){
+validate212.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate212.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate212.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate212.errors = vErrors;
+return errors === 0;
+}
+
+export const SignInProvidersWrite_header = validate213;
+const schema399 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/SignInProvidersWrite_header"};
+
+function validate213(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SignInProvidersWrite_header" */;
 let vErrors = null;
 let errors = 0;
@@ -18139,7 +18251,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate212.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate213.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18170,7 +18282,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate212.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate213.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18189,18 +18301,18 @@ var valid0 = true;
 }
 }
 else {
-validate212.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate213.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate212.errors = vErrors;
+validate213.errors = vErrors;
 return errors === 0;
 }
 
-export const SignInProvidersDelete_path = validate213;
-const schema398 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/SignInProviderName"}},"required":["name"],"$id":"spec://export/SignInProvidersDelete_path"};
+export const SignInProvidersDelete_path = validate214;
+const schema400 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/SignInProviderName"}},"required":["name"],"$id":"spec://export/SignInProvidersDelete_path"};
 
-function validate213(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate214(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SignInProvidersDelete_path" */;
 let vErrors = null;
 let errors = 0;
@@ -18208,7 +18320,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate213.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate214.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -18226,7 +18338,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate213.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate214.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18240,17 +18352,17 @@ data["name"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern105.test(data0)){
-validate213.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
+validate214.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func3(data0) > 64){
-validate213.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate214.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate213.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate214.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SignInProviderName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -18261,18 +18373,18 @@ return false;
 }
 }
 else {
-validate213.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate214.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate213.errors = vErrors;
+validate214.errors = vErrors;
 return errors === 0;
 }
 
-export const SignInProvidersDelete_header = validate214;
-const schema400 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/SignInProvidersDelete_header"};
+export const SignInProvidersDelete_header = validate215;
+const schema402 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/SignInProvidersDelete_header"};
 
-function validate214(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate215(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SignInProvidersDelete_header" */;
 let vErrors = null;
 let errors = 0;
@@ -18292,7 +18404,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate214.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate215.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18323,7 +18435,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate214.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate215.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18342,18 +18454,18 @@ var valid0 = true;
 }
 }
 else {
-validate214.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate215.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate214.errors = vErrors;
+validate215.errors = vErrors;
 return errors === 0;
 }
 
-export const CredentialsList_query = validate215;
-const schema401 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/CredentialsList_query"};
+export const CredentialsList_query = validate216;
+const schema403 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/CredentialsList_query"};
 
-function validate215(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate216(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CredentialsList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -18366,7 +18478,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate215.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate216.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -18381,7 +18493,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate215.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate216.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -18395,12 +18507,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate215.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate216.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate215.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate216.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -18425,7 +18537,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate215.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate216.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18439,12 +18551,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate215.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate216.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate215.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate216.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -18458,80 +18570,6 @@ var valid0 = true;
 }
 }
 else {
-validate215.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate215.errors = vErrors;
-return errors === 0;
-}
-
-export const CredentialsRead_path = validate216;
-const schema403 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/CredentialsRead_path"};
-const schema404 = {"description":"Name of a credential, and of the environment variable by which agents receive it.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"};
-const pattern134 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "");
-
-function validate216(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/CredentialsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-validate216.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate216.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["name"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern134.test(data0)){
-validate216.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 100 && func3(data0) > 100){
-validate216.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate216.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
 validate216.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -18540,11 +18578,13 @@ validate216.errors = vErrors;
 return errors === 0;
 }
 
-export const CredentialsWrite_path = validate217;
-const schema405 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/CredentialsWrite_path"};
+export const CredentialsRead_path = validate217;
+const schema405 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/CredentialsRead_path"};
+const schema406 = {"description":"Name of a credential, and of the environment variable by which agents receive it.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"};
+const pattern134 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "");
 
 function validate217(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/CredentialsWrite_path" */;
+/*# sourceURL="spec://export/CredentialsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -18612,10 +18652,82 @@ validate217.errors = vErrors;
 return errors === 0;
 }
 
-export const CredentialsWrite_header = validate218;
-const schema407 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/CredentialsWrite_header"};
+export const CredentialsWrite_path = validate218;
+const schema407 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/CredentialsWrite_path"};
 
 function validate218(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/CredentialsWrite_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+validate218.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate218.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["name"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern134.test(data0)){
+validate218.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 100 && func3(data0) > 100){
+validate218.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate218.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate218.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate218.errors = vErrors;
+return errors === 0;
+}
+
+export const CredentialsWrite_header = validate219;
+const schema409 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/CredentialsWrite_header"};
+
+function validate219(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CredentialsWrite_header" */;
 let vErrors = null;
 let errors = 0;
@@ -18635,7 +18747,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate218.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate219.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18666,7 +18778,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate218.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate219.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18685,18 +18797,18 @@ var valid0 = true;
 }
 }
 else {
-validate218.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate219.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate218.errors = vErrors;
+validate219.errors = vErrors;
 return errors === 0;
 }
 
-export const CredentialsRotate_header = validate219;
-const schema408 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/CredentialsRotate_header"};
+export const CredentialsRotate_header = validate220;
+const schema410 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/CredentialsRotate_header"};
 
-function validate219(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate220(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CredentialsRotate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -18716,7 +18828,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate219.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate220.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18730,12 +18842,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate219.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate220.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate219.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate220.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -18744,18 +18856,18 @@ return false;
 }
 }
 else {
-validate219.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate220.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate219.errors = vErrors;
+validate220.errors = vErrors;
 return errors === 0;
 }
 
-export const CredentialsDelete_path = validate220;
-const schema409 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/CredentialsDelete_path"};
+export const CredentialsDelete_path = validate221;
+const schema411 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/CredentialsDelete_path"};
 
-function validate220(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate221(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CredentialsDelete_path" */;
 let vErrors = null;
 let errors = 0;
@@ -18763,7 +18875,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate220.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate221.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -18781,7 +18893,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate220.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate221.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18795,17 +18907,17 @@ data["name"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern134.test(data0)){
-validate220.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
+validate221.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func3(data0) > 100){
-validate220.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate221.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate220.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate221.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -18816,18 +18928,18 @@ return false;
 }
 }
 else {
-validate220.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate221.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate220.errors = vErrors;
+validate221.errors = vErrors;
 return errors === 0;
 }
 
-export const CredentialsDelete_header = validate221;
-const schema411 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/CredentialsDelete_header"};
+export const CredentialsDelete_header = validate222;
+const schema413 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/CredentialsDelete_header"};
 
-function validate221(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate222(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CredentialsDelete_header" */;
 let vErrors = null;
 let errors = 0;
@@ -18847,7 +18959,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate221.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate222.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18878,7 +18990,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate221.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate222.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18897,18 +19009,18 @@ var valid0 = true;
 }
 }
 else {
-validate221.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate222.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate221.errors = vErrors;
+validate222.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalCredentialsList_query = validate222;
-const schema412 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/PersonalCredentialsList_query"};
+export const PersonalCredentialsList_query = validate223;
+const schema414 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/PersonalCredentialsList_query"};
 
-function validate222(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate223(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PersonalCredentialsList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -18921,7 +19033,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate222.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate223.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -18936,7 +19048,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate222.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate223.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -18950,12 +19062,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate222.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate223.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate222.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate223.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -18980,7 +19092,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate222.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate223.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -18994,12 +19106,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate222.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate223.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate222.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate223.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -19013,78 +19125,6 @@ var valid0 = true;
 }
 }
 else {
-validate222.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate222.errors = vErrors;
-return errors === 0;
-}
-
-export const PersonalCredentialsRead_path = validate223;
-const schema414 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/PersonalCredentialsRead_path"};
-
-function validate223(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/PersonalCredentialsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-validate223.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate223.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["name"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern134.test(data0)){
-validate223.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 100 && func3(data0) > 100){
-validate223.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate223.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
 validate223.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -19093,11 +19133,11 @@ validate223.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalCredentialsWrite_path = validate224;
-const schema416 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/PersonalCredentialsWrite_path"};
+export const PersonalCredentialsRead_path = validate224;
+const schema416 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/PersonalCredentialsRead_path"};
 
 function validate224(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/PersonalCredentialsWrite_path" */;
+/*# sourceURL="spec://export/PersonalCredentialsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -19165,10 +19205,82 @@ validate224.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalCredentialsWrite_header = validate225;
-const schema418 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/PersonalCredentialsWrite_header"};
+export const PersonalCredentialsWrite_path = validate225;
+const schema418 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/PersonalCredentialsWrite_path"};
 
 function validate225(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/PersonalCredentialsWrite_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+validate225.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate225.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["name"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern134.test(data0)){
+validate225.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 100 && func3(data0) > 100){
+validate225.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate225.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate225.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate225.errors = vErrors;
+return errors === 0;
+}
+
+export const PersonalCredentialsWrite_header = validate226;
+const schema420 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/PersonalCredentialsWrite_header"};
+
+function validate226(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PersonalCredentialsWrite_header" */;
 let vErrors = null;
 let errors = 0;
@@ -19188,7 +19300,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate225.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate226.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -19219,7 +19331,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate225.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate226.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -19238,18 +19350,18 @@ var valid0 = true;
 }
 }
 else {
-validate225.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate226.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate225.errors = vErrors;
+validate226.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalCredentialsDelete_path = validate226;
-const schema419 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/PersonalCredentialsDelete_path"};
+export const PersonalCredentialsDelete_path = validate227;
+const schema421 = {"type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"],"$id":"spec://export/PersonalCredentialsDelete_path"};
 
-function validate226(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate227(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PersonalCredentialsDelete_path" */;
 let vErrors = null;
 let errors = 0;
@@ -19257,7 +19369,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate226.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate227.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -19275,7 +19387,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate226.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate227.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -19289,17 +19401,17 @@ data["name"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern134.test(data0)){
-validate226.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
+validate227.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func3(data0) > 100){
-validate226.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate227.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate226.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate227.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -19310,18 +19422,18 @@ return false;
 }
 }
 else {
-validate226.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate227.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate226.errors = vErrors;
+validate227.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalCredentialsDelete_header = validate227;
-const schema421 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/PersonalCredentialsDelete_header"};
+export const PersonalCredentialsDelete_header = validate228;
+const schema423 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/PersonalCredentialsDelete_header"};
 
-function validate227(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate228(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PersonalCredentialsDelete_header" */;
 let vErrors = null;
 let errors = 0;
@@ -19341,7 +19453,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate227.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate228.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -19372,7 +19484,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate227.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate228.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -19391,69 +19503,6 @@ var valid0 = true;
 }
 }
 else {
-validate227.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate227.errors = vErrors;
-return errors === 0;
-}
-
-export const PersonalSignInsRead_path = validate228;
-const schema422 = {"type":"object","properties":{"signInId":{"description":"ID of the sign-in.","$ref":"spec://protocol/#/$defs/Uuid"}},"required":["signInId"],"$id":"spec://export/PersonalSignInsRead_path"};
-
-function validate228(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/PersonalSignInsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.signInId === undefined) && (missing0 = "signInId")){
-validate228.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.signInId !== undefined){
-let data0 = data.signInId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate228.errors = [{instancePath:instancePath+"/signInId",schemaPath:"spec://protocol/#/$defs/Uuid/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["signInId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "signInId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate228.errors = [{instancePath:instancePath+"/signInId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
 validate228.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -19462,11 +19511,11 @@ validate228.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalSignInsSendCode_path = validate229;
-const schema424 = {"type":"object","properties":{"signInId":{"description":"ID of the sign-in.","$ref":"spec://protocol/#/$defs/Uuid"}},"required":["signInId"],"$id":"spec://export/PersonalSignInsSendCode_path"};
+export const PersonalSignInsRead_path = validate229;
+const schema424 = {"type":"object","properties":{"signInId":{"description":"ID of the sign-in.","$ref":"spec://protocol/#/$defs/Uuid"}},"required":["signInId"],"$id":"spec://export/PersonalSignInsRead_path"};
 
 function validate229(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/PersonalSignInsSendCode_path" */;
+/*# sourceURL="spec://export/PersonalSignInsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -19525,11 +19574,11 @@ validate229.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalSignInsCancel_path = validate230;
-const schema426 = {"type":"object","properties":{"signInId":{"description":"ID of the sign-in.","$ref":"spec://protocol/#/$defs/Uuid"}},"required":["signInId"],"$id":"spec://export/PersonalSignInsCancel_path"};
+export const PersonalSignInsSendCode_path = validate230;
+const schema426 = {"type":"object","properties":{"signInId":{"description":"ID of the sign-in.","$ref":"spec://protocol/#/$defs/Uuid"}},"required":["signInId"],"$id":"spec://export/PersonalSignInsSendCode_path"};
 
 function validate230(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/PersonalSignInsCancel_path" */;
+/*# sourceURL="spec://export/PersonalSignInsSendCode_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -19588,110 +19637,57 @@ validate230.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalSignedInAgentsList_query = validate231;
-const schema428 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/PersonalSignedInAgentsList_query"};
+export const PersonalSignInsCancel_path = validate231;
+const schema428 = {"type":"object","properties":{"signInId":{"description":"ID of the sign-in.","$ref":"spec://protocol/#/$defs/Uuid"}},"required":["signInId"],"$id":"spec://export/PersonalSignInsCancel_path"};
 
 function validate231(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/PersonalSignedInAgentsList_query" */;
+/*# sourceURL="spec://export/PersonalSignInsCancel_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.limit === undefined){
-data.limit = 50;
-}
-let data0 = data.limit;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string" && !func2(data0, "integer")){
-validate231.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+let missing0;
+if((data.signInId === undefined) && (missing0 = "signInId")){
+validate231.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
-var valid1 = _errs2 === errors;
-if(valid1){
-const _errs3 = errors;
-if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+else {
+if(data.signInId !== undefined){
+let data0 = data.signInId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
 let dataType0 = typeof data0;
 let coerced0 = undefined;
 if(!(coerced0 !== undefined)){
-if(dataType0 === "boolean" || data0 === null
-              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
-coerced0 = +data0;
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
 }
 else {
-validate231.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate231.errors = [{instancePath:instancePath+"/signInId",schemaPath:"spec://protocol/#/$defs/Uuid/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 if(coerced0 !== undefined){
 data0 = coerced0;
 if(data !== undefined){
-data["limit"] = coerced0;
+data["signInId"] = coerced0;
 }
 }
 }
-if(errors === _errs3){
-if((typeof data0 == "number") && (isFinite(data0))){
-if(data0 > 200 || isNaN(data0)){
-validate231.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
-return false;
+if(typeof data0 === "string"){
+func19(data0, data, "signInId");
 }
-else {
-if(data0 < 1 || isNaN(data0)){
-validate231.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid1 = _errs3 === errors;
-}
-var valid0 = _errs1 === errors;
-if(valid0){
-if(data.cursor !== undefined){
-let data1 = data.cursor;
-const _errs5 = errors;
-const _errs6 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate231.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["cursor"] = coerced1;
-}
-}
-}
-if(errors === _errs6){
-if(typeof data1 === "string"){
-if(data1.length > 512 && func3(data1) > 512){
-validate231.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate231.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate231.errors = [{instancePath:instancePath+"/signInId",schemaPath:"spec://protocol/#/$defs/Uuid/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 }
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
 }
 }
 }
@@ -19704,66 +19700,110 @@ validate231.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalSignedInAgentsDelete_path = validate232;
-const schema430 = {"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"],"$id":"spec://export/PersonalSignedInAgentsDelete_path"};
+export const PersonalSignedInAgentsList_query = validate232;
+const schema430 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/PersonalSignedInAgentsList_query"};
 
 function validate232(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/PersonalSignedInAgentsDelete_path" */;
+/*# sourceURL="spec://export/PersonalSignedInAgentsList_query" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.agentType === undefined) && (missing0 = "agentType")){
-validate232.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+if(data.limit === undefined){
+data.limit = 50;
+}
+let data0 = data.limit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string" && !func2(data0, "integer")){
+validate232.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
-else {
-if(data.agentType !== undefined){
-let data0 = data.agentType;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
+var valid1 = _errs2 === errors;
+if(valid1){
+const _errs3 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
 let dataType0 = typeof data0;
 let coerced0 = undefined;
 if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
+if(dataType0 === "boolean" || data0 === null
+              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
+coerced0 = +data0;
 }
 else {
-validate232.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate232.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
 if(coerced0 !== undefined){
 data0 = coerced0;
 if(data !== undefined){
-data["agentType"] = coerced0;
+data["limit"] = coerced0;
 }
 }
 }
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern69.test(data0)){
-validate232.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+if(errors === _errs3){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 200 || isNaN(data0)){
+validate232.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
-if(data0.length > 64 && func3(data0) > 64){
-validate232.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+if(data0 < 1 || isNaN(data0)){
+validate232.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid1 = _errs3 === errors;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data1 = data.cursor;
+const _errs5 = errors;
+const _errs6 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate232.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["cursor"] = coerced1;
+}
+}
+}
+if(errors === _errs6){
+if(typeof data1 === "string"){
+if(data1.length > 512 && func3(data1) > 512){
+validate232.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
-if(data0.length < 1){
-validate232.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+if(data1.length < 1){
+validate232.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
+var valid0 = _errs5 === errors;
 }
+else {
+var valid0 = true;
 }
 }
 }
@@ -19776,134 +19816,18 @@ validate232.errors = vErrors;
 return errors === 0;
 }
 
-export const SignedInAgentsList_query = validate233;
-const schema432 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/SignedInAgentsList_query"};
+export const PersonalSignedInAgentsDelete_path = validate233;
+const schema432 = {"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"],"$id":"spec://export/PersonalSignedInAgentsDelete_path"};
 
 function validate233(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SignedInAgentsList_query" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.limit === undefined){
-data.limit = 50;
-}
-let data0 = data.limit;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string" && !func2(data0, "integer")){
-validate233.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
-return false;
-}
-var valid1 = _errs2 === errors;
-if(valid1){
-const _errs3 = errors;
-if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 === "boolean" || data0 === null
-              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
-coerced0 = +data0;
-}
-else {
-validate233.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["limit"] = coerced0;
-}
-}
-}
-if(errors === _errs3){
-if((typeof data0 == "number") && (isFinite(data0))){
-if(data0 > 200 || isNaN(data0)){
-validate233.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
-return false;
-}
-else {
-if(data0 < 1 || isNaN(data0)){
-validate233.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid1 = _errs3 === errors;
-}
-var valid0 = _errs1 === errors;
-if(valid0){
-if(data.cursor !== undefined){
-let data1 = data.cursor;
-const _errs5 = errors;
-const _errs6 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate233.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["cursor"] = coerced1;
-}
-}
-}
-if(errors === _errs6){
-if(typeof data1 === "string"){
-if(data1.length > 512 && func3(data1) > 512){
-validate233.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate233.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-else {
-validate233.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate233.errors = vErrors;
-return errors === 0;
-}
-
-export const SignedInAgentsDelete_path = validate234;
-const schema434 = {"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"],"$id":"spec://export/SignedInAgentsDelete_path"};
-
-function validate234(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SignedInAgentsDelete_path" */;
+/*# sourceURL="spec://export/PersonalSignedInAgentsDelete_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.agentType === undefined) && (missing0 = "agentType")){
-validate234.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate233.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -19921,7 +19845,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate234.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate233.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -19935,17 +19859,17 @@ data["agentType"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern69.test(data0)){
-validate234.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate233.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func3(data0) > 64){
-validate234.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate233.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate234.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate233.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -19956,19 +19880,19 @@ return false;
 }
 }
 else {
-validate234.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate233.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate234.errors = vErrors;
+validate233.errors = vErrors;
 return errors === 0;
 }
 
-export const InvitationsList_query = validate235;
-const schema436 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/InvitationsList_query"};
+export const SignedInAgentsList_query = validate234;
+const schema434 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/SignedInAgentsList_query"};
 
-function validate235(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/InvitationsList_query" */;
+function validate234(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SignedInAgentsList_query" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -19980,7 +19904,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate235.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate234.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -19995,7 +19919,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate235.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate234.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -20009,12 +19933,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate235.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate234.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate235.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate234.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -20039,7 +19963,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate235.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate234.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -20053,12 +19977,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate235.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate234.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate235.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate234.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -20072,32 +19996,31 @@ var valid0 = true;
 }
 }
 else {
-validate235.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate234.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate235.errors = vErrors;
+validate234.errors = vErrors;
 return errors === 0;
 }
 
-export const InvitationsDelete_path = validate236;
-const schema438 = {"type":"object","properties":{"invitationId":{"$ref":"spec://protocol/#/$defs/InvitationId"}},"required":["invitationId"],"$id":"spec://export/InvitationsDelete_path"};
-const schema439 = {"description":"ID of an invitation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+export const SignedInAgentsDelete_path = validate235;
+const schema436 = {"type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"],"$id":"spec://export/SignedInAgentsDelete_path"};
 
-function validate236(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/InvitationsDelete_path" */;
+function validate235(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SignedInAgentsDelete_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((data.invitationId === undefined) && (missing0 = "invitationId")){
-validate236.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+if((data.agentType === undefined) && (missing0 = "agentType")){
+validate235.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
-if(data.invitationId !== undefined){
-let data0 = data.invitationId;
+if(data.agentType !== undefined){
+let data0 = data.agentType;
 const _errs2 = errors;
 if(typeof data0 !== "string"){
 let dataType0 = typeof data0;
@@ -20110,28 +20033,153 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate236.errors = [{instancePath:instancePath+"/invitationId",schemaPath:"spec://protocol/#/$defs/InvitationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate235.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 if(coerced0 !== undefined){
 data0 = coerced0;
 if(data !== undefined){
-data["invitationId"] = coerced0;
+data["agentType"] = coerced0;
 }
 }
-}
-if(typeof data0 === "string"){
-func19(data0, data, "invitationId");
 }
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate236.errors = [{instancePath:instancePath+"/invitationId",schemaPath:"spec://protocol/#/$defs/InvitationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern69.test(data0)){
+validate235.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func3(data0) > 64){
+validate235.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate235.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
+}
+}
+}
+}
+}
+else {
+validate235.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate235.errors = vErrors;
+return errors === 0;
+}
+
+export const InvitationsList_query = validate236;
+const schema438 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/InvitationsList_query"};
+
+function validate236(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/InvitationsList_query" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 50;
+}
+let data0 = data.limit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string" && !func2(data0, "integer")){
+validate236.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid1 = _errs2 === errors;
+if(valid1){
+const _errs3 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 === "boolean" || data0 === null
+              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
+coerced0 = +data0;
+}
+else {
+validate236.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["limit"] = coerced0;
+}
+}
+}
+if(errors === _errs3){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 200 || isNaN(data0)){
+validate236.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate236.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid1 = _errs3 === errors;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data1 = data.cursor;
+const _errs5 = errors;
+const _errs6 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate236.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["cursor"] = coerced1;
+}
+}
+}
+if(errors === _errs6){
+if(typeof data1 === "string"){
+if(data1.length > 512 && func3(data1) > 512){
+validate236.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate236.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
 }
 }
 }
@@ -20144,11 +20192,12 @@ validate236.errors = vErrors;
 return errors === 0;
 }
 
-export const InvitationsAccept_path = validate237;
-const schema440 = {"type":"object","properties":{"invitationId":{"$ref":"spec://protocol/#/$defs/InvitationId"}},"required":["invitationId"],"$id":"spec://export/InvitationsAccept_path"};
+export const InvitationsDelete_path = validate237;
+const schema440 = {"type":"object","properties":{"invitationId":{"$ref":"spec://protocol/#/$defs/InvitationId"}},"required":["invitationId"],"$id":"spec://export/InvitationsDelete_path"};
+const schema441 = {"description":"ID of an invitation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate237(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/InvitationsAccept_path" */;
+/*# sourceURL="spec://export/InvitationsDelete_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -20207,10 +20256,73 @@ validate237.errors = vErrors;
 return errors === 0;
 }
 
-export const IntegrationsList_query = validate238;
-const schema442 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/IntegrationsList_query"};
+export const InvitationsAccept_path = validate238;
+const schema442 = {"type":"object","properties":{"invitationId":{"$ref":"spec://protocol/#/$defs/InvitationId"}},"required":["invitationId"],"$id":"spec://export/InvitationsAccept_path"};
 
 function validate238(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/InvitationsAccept_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.invitationId === undefined) && (missing0 = "invitationId")){
+validate238.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.invitationId !== undefined){
+let data0 = data.invitationId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate238.errors = [{instancePath:instancePath+"/invitationId",schemaPath:"spec://protocol/#/$defs/InvitationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["invitationId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "invitationId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate238.errors = [{instancePath:instancePath+"/invitationId",schemaPath:"spec://protocol/#/$defs/InvitationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate238.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate238.errors = vErrors;
+return errors === 0;
+}
+
+export const IntegrationsList_query = validate239;
+const schema444 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/IntegrationsList_query"};
+
+function validate239(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/IntegrationsList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -20223,7 +20335,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate238.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate239.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -20238,7 +20350,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate238.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate239.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -20252,12 +20364,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate238.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate239.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate238.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate239.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -20282,7 +20394,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate238.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate239.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -20296,12 +20408,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate238.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate239.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate238.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate239.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -20315,79 +20427,6 @@ var valid0 = true;
 }
 }
 else {
-validate238.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate238.errors = vErrors;
-return errors === 0;
-}
-
-export const IntegrationsRead_path = validate239;
-const schema444 = {"type":"object","properties":{"integration":{"$ref":"spec://protocol/#/$defs/IntegrationName"}},"required":["integration"],"$id":"spec://export/IntegrationsRead_path"};
-const schema445 = {"description":"Name of a service that tenants can connect, for example `github`.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
-
-function validate239(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/IntegrationsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.integration === undefined) && (missing0 = "integration")){
-validate239.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.integration !== undefined){
-let data0 = data.integration;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate239.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["integration"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern105.test(data0)){
-validate239.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func3(data0) > 64){
-validate239.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate239.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-}
-}
-else {
 validate239.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -20396,11 +20435,12 @@ validate239.errors = vErrors;
 return errors === 0;
 }
 
-export const IntegrationsWrite_path = validate240;
-const schema446 = {"type":"object","properties":{"integration":{"$ref":"spec://protocol/#/$defs/IntegrationName"}},"required":["integration"],"$id":"spec://export/IntegrationsWrite_path"};
+export const IntegrationsRead_path = validate240;
+const schema446 = {"type":"object","properties":{"integration":{"$ref":"spec://protocol/#/$defs/IntegrationName"}},"required":["integration"],"$id":"spec://export/IntegrationsRead_path"};
+const schema447 = {"description":"Name of a service that tenants can connect, for example `github`.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
 
 function validate240(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/IntegrationsWrite_path" */;
+/*# sourceURL="spec://export/IntegrationsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -20468,10 +20508,82 @@ validate240.errors = vErrors;
 return errors === 0;
 }
 
-export const IntegrationsWrite_header = validate241;
-const schema448 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/IntegrationsWrite_header"};
+export const IntegrationsWrite_path = validate241;
+const schema448 = {"type":"object","properties":{"integration":{"$ref":"spec://protocol/#/$defs/IntegrationName"}},"required":["integration"],"$id":"spec://export/IntegrationsWrite_path"};
 
 function validate241(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/IntegrationsWrite_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.integration === undefined) && (missing0 = "integration")){
+validate241.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.integration !== undefined){
+let data0 = data.integration;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate241.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["integration"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern105.test(data0)){
+validate241.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func3(data0) > 64){
+validate241.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate241.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate241.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate241.errors = vErrors;
+return errors === 0;
+}
+
+export const IntegrationsWrite_header = validate242;
+const schema450 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/IntegrationsWrite_header"};
+
+function validate242(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/IntegrationsWrite_header" */;
 let vErrors = null;
 let errors = 0;
@@ -20491,7 +20603,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate241.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate242.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -20522,7 +20634,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate241.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate242.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -20541,18 +20653,18 @@ var valid0 = true;
 }
 }
 else {
-validate241.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate242.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate241.errors = vErrors;
+validate242.errors = vErrors;
 return errors === 0;
 }
 
-export const IntegrationsDelete_path = validate242;
-const schema449 = {"type":"object","properties":{"integration":{"$ref":"spec://protocol/#/$defs/IntegrationName"}},"required":["integration"],"$id":"spec://export/IntegrationsDelete_path"};
+export const IntegrationsDelete_path = validate243;
+const schema451 = {"type":"object","properties":{"integration":{"$ref":"spec://protocol/#/$defs/IntegrationName"}},"required":["integration"],"$id":"spec://export/IntegrationsDelete_path"};
 
-function validate242(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate243(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/IntegrationsDelete_path" */;
 let vErrors = null;
 let errors = 0;
@@ -20560,7 +20672,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.integration === undefined) && (missing0 = "integration")){
-validate242.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate243.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -20578,7 +20690,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate242.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate243.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -20592,17 +20704,17 @@ data["integration"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern105.test(data0)){
-validate242.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
+validate243.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func3(data0) > 64){
-validate242.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate243.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate242.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate243.errors = [{instancePath:instancePath+"/integration",schemaPath:"spec://protocol/#/$defs/IntegrationName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -20613,18 +20725,18 @@ return false;
 }
 }
 else {
-validate242.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate243.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate242.errors = vErrors;
+validate243.errors = vErrors;
 return errors === 0;
 }
 
-export const IntegrationsDelete_header = validate243;
-const schema451 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/IntegrationsDelete_header"};
+export const IntegrationsDelete_header = validate244;
+const schema453 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/IntegrationsDelete_header"};
 
-function validate243(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate244(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/IntegrationsDelete_header" */;
 let vErrors = null;
 let errors = 0;
@@ -20644,7 +20756,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate243.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate244.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -20675,7 +20787,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate243.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate244.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -20694,18 +20806,18 @@ var valid0 = true;
 }
 }
 else {
-validate243.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate244.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate243.errors = vErrors;
+validate244.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksList_query = validate244;
-const schema452 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/WebhooksList_query"};
+export const WebhooksList_query = validate245;
+const schema454 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/WebhooksList_query"};
 
-function validate244(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate245(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -20718,7 +20830,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate244.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate245.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -20733,7 +20845,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate244.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate245.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -20747,12 +20859,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate244.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate245.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate244.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate245.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -20777,7 +20889,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate244.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate245.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -20791,12 +20903,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate244.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate245.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate244.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate245.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -20810,70 +20922,6 @@ var valid0 = true;
 }
 }
 else {
-validate244.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate244.errors = vErrors;
-return errors === 0;
-}
-
-export const WebhooksRead_path = validate245;
-const schema454 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"}},"required":["webhookId"],"$id":"spec://export/WebhooksRead_path"};
-const schema455 = {"description":"ID of a webhook, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-
-function validate245(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/WebhooksRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.webhookId === undefined) && (missing0 = "webhookId")){
-validate245.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.webhookId !== undefined){
-let data0 = data.webhookId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate245.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["webhookId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "webhookId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate245.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
 validate245.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -20882,11 +20930,12 @@ validate245.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksUpdate_path = validate246;
-const schema456 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"}},"required":["webhookId"],"$id":"spec://export/WebhooksUpdate_path"};
+export const WebhooksRead_path = validate246;
+const schema456 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"}},"required":["webhookId"],"$id":"spec://export/WebhooksRead_path"};
+const schema457 = {"description":"ID of a webhook, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate246(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/WebhooksUpdate_path" */;
+/*# sourceURL="spec://export/WebhooksRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -20945,10 +20994,73 @@ validate246.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksUpdate_header = validate247;
-const schema458 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/WebhooksUpdate_header"};
+export const WebhooksUpdate_path = validate247;
+const schema458 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"}},"required":["webhookId"],"$id":"spec://export/WebhooksUpdate_path"};
 
 function validate247(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/WebhooksUpdate_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.webhookId === undefined) && (missing0 = "webhookId")){
+validate247.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.webhookId !== undefined){
+let data0 = data.webhookId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate247.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["webhookId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "webhookId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate247.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate247.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate247.errors = vErrors;
+return errors === 0;
+}
+
+export const WebhooksUpdate_header = validate248;
+const schema460 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/WebhooksUpdate_header"};
+
+function validate248(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksUpdate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -20968,7 +21080,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate247.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate248.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -20999,7 +21111,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate247.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate248.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21018,18 +21130,18 @@ var valid0 = true;
 }
 }
 else {
-validate247.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate248.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate247.errors = vErrors;
+validate248.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksDelete_path = validate248;
-const schema459 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"}},"required":["webhookId"],"$id":"spec://export/WebhooksDelete_path"};
+export const WebhooksDelete_path = validate249;
+const schema461 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"}},"required":["webhookId"],"$id":"spec://export/WebhooksDelete_path"};
 
-function validate248(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate249(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksDelete_path" */;
 let vErrors = null;
 let errors = 0;
@@ -21037,7 +21149,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.webhookId === undefined) && (missing0 = "webhookId")){
-validate248.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate249.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -21055,7 +21167,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate248.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate249.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21072,7 +21184,7 @@ func19(data0, data, "webhookId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate248.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate249.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -21081,18 +21193,18 @@ return false;
 }
 }
 else {
-validate248.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate249.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate248.errors = vErrors;
+validate249.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksDelete_header = validate249;
-const schema461 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/WebhooksDelete_header"};
+export const WebhooksDelete_header = validate250;
+const schema463 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/WebhooksDelete_header"};
 
-function validate249(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate250(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksDelete_header" */;
 let vErrors = null;
 let errors = 0;
@@ -21112,7 +21224,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate249.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate250.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21143,7 +21255,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate249.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate250.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21162,18 +21274,18 @@ var valid0 = true;
 }
 }
 else {
-validate249.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate250.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate249.errors = vErrors;
+validate250.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksTest_path = validate250;
-const schema462 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"}},"required":["webhookId"],"$id":"spec://export/WebhooksTest_path"};
+export const WebhooksTest_path = validate251;
+const schema464 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"}},"required":["webhookId"],"$id":"spec://export/WebhooksTest_path"};
 
-function validate250(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate251(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksTest_path" */;
 let vErrors = null;
 let errors = 0;
@@ -21181,7 +21293,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.webhookId === undefined) && (missing0 = "webhookId")){
-validate250.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate251.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -21199,7 +21311,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate250.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate251.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21216,7 +21328,7 @@ func19(data0, data, "webhookId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate250.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate251.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -21225,18 +21337,18 @@ return false;
 }
 }
 else {
-validate250.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate251.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate250.errors = vErrors;
+validate251.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksTest_header = validate251;
-const schema464 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/WebhooksTest_header"};
+export const WebhooksTest_header = validate252;
+const schema466 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/WebhooksTest_header"};
 
-function validate251(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate252(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksTest_header" */;
 let vErrors = null;
 let errors = 0;
@@ -21256,7 +21368,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate251.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate252.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21270,75 +21382,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate251.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate252.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate251.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
-validate251.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate251.errors = vErrors;
-return errors === 0;
-}
-
-export const WebhooksRotateSecret_path = validate252;
-const schema465 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"}},"required":["webhookId"],"$id":"spec://export/WebhooksRotateSecret_path"};
-
-function validate252(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/WebhooksRotateSecret_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.webhookId === undefined) && (missing0 = "webhookId")){
-validate252.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.webhookId !== undefined){
-let data0 = data.webhookId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate252.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["webhookId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "webhookId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate252.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate252.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -21355,11 +21404,11 @@ validate252.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksListDeliveries_path = validate253;
-const schema467 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"}},"required":["webhookId"],"$id":"spec://export/WebhooksListDeliveries_path"};
+export const WebhooksRotateSecret_path = validate253;
+const schema467 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"}},"required":["webhookId"],"$id":"spec://export/WebhooksRotateSecret_path"};
 
 function validate253(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/WebhooksListDeliveries_path" */;
+/*# sourceURL="spec://export/WebhooksRotateSecret_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -21418,11 +21467,74 @@ validate253.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksListDeliveries_query = validate254;
-const schema469 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"state":{"description":"Only deliveries in this state.","$ref":"spec://protocol/#/$defs/WebhookDeliveryState"}},"required":[],"$id":"spec://export/WebhooksListDeliveries_query"};
-const schema471 = {"description":"State of a delivery.","type":"string","enum":["pending","succeeded","failed","cancelled"]};
+export const WebhooksListDeliveries_path = validate254;
+const schema469 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"}},"required":["webhookId"],"$id":"spec://export/WebhooksListDeliveries_path"};
 
 function validate254(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/WebhooksListDeliveries_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.webhookId === undefined) && (missing0 = "webhookId")){
+validate254.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.webhookId !== undefined){
+let data0 = data.webhookId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate254.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["webhookId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "webhookId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate254.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate254.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate254.errors = vErrors;
+return errors === 0;
+}
+
+export const WebhooksListDeliveries_query = validate255;
+const schema471 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"state":{"description":"Only deliveries in this state.","$ref":"spec://protocol/#/$defs/WebhookDeliveryState"}},"required":[],"$id":"spec://export/WebhooksListDeliveries_query"};
+const schema473 = {"description":"State of a delivery.","type":"string","enum":["pending","succeeded","failed","cancelled"]};
+
+function validate255(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksListDeliveries_query" */;
 let vErrors = null;
 let errors = 0;
@@ -21435,7 +21547,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate254.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate255.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -21450,7 +21562,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate254.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate255.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -21464,12 +21576,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate254.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate255.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate254.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate255.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -21494,7 +21606,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate254.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate255.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21508,12 +21620,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate254.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate255.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate254.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate255.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -21539,7 +21651,7 @@ else if(data2 === null){
 coerced2 = "";
 }
 else {
-validate254.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/WebhookDeliveryState/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate255.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/WebhookDeliveryState/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21551,7 +21663,7 @@ data["state"] = coerced2;
 }
 }
 if(!((((data2 === "pending") || (data2 === "succeeded")) || (data2 === "failed")) || (data2 === "cancelled"))){
-validate254.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/WebhookDeliveryState/enum",keyword:"enum",params:{allowedValues: schema471.enum},message:"must be equal to one of the allowed values"}];
+validate255.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/WebhookDeliveryState/enum",keyword:"enum",params:{allowedValues: schema473.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs8 === errors;
@@ -21563,19 +21675,19 @@ var valid0 = true;
 }
 }
 else {
-validate254.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate255.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate254.errors = vErrors;
+validate255.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksRedeliver_path = validate255;
-const schema472 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"},"deliveryId":{"$ref":"spec://protocol/#/$defs/WebhookDeliveryId"}},"required":["webhookId","deliveryId"],"$id":"spec://export/WebhooksRedeliver_path"};
-const schema474 = {"description":"ID of a delivery, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+export const WebhooksRedeliver_path = validate256;
+const schema474 = {"type":"object","properties":{"webhookId":{"$ref":"spec://protocol/#/$defs/WebhookId"},"deliveryId":{"$ref":"spec://protocol/#/$defs/WebhookDeliveryId"}},"required":["webhookId","deliveryId"],"$id":"spec://export/WebhooksRedeliver_path"};
+const schema476 = {"description":"ID of a delivery, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
-function validate255(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate256(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksRedeliver_path" */;
 let vErrors = null;
 let errors = 0;
@@ -21583,7 +21695,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.webhookId === undefined) && (missing0 = "webhookId")) || ((data.deliveryId === undefined) && (missing0 = "deliveryId"))){
-validate255.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate256.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -21602,7 +21714,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate255.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate256.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21619,7 +21731,7 @@ func19(data0, data, "webhookId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate255.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate256.errors = [{instancePath:instancePath+"/webhookId",schemaPath:"spec://protocol/#/$defs/WebhookId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -21645,7 +21757,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate255.errors = [{instancePath:instancePath+"/deliveryId",schemaPath:"spec://protocol/#/$defs/WebhookDeliveryId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate256.errors = [{instancePath:instancePath+"/deliveryId",schemaPath:"spec://protocol/#/$defs/WebhookDeliveryId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21662,7 +21774,7 @@ func19(data1, data, "deliveryId");
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern8.test(data1)){
-validate255.errors = [{instancePath:instancePath+"/deliveryId",schemaPath:"spec://protocol/#/$defs/WebhookDeliveryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate256.errors = [{instancePath:instancePath+"/deliveryId",schemaPath:"spec://protocol/#/$defs/WebhookDeliveryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -21676,18 +21788,18 @@ var valid0 = true;
 }
 }
 else {
-validate255.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate256.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate255.errors = vErrors;
+validate256.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksRedeliver_header = validate256;
-const schema475 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/WebhooksRedeliver_header"};
+export const WebhooksRedeliver_header = validate257;
+const schema477 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/WebhooksRedeliver_header"};
 
-function validate256(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate257(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksRedeliver_header" */;
 let vErrors = null;
 let errors = 0;
@@ -21707,7 +21819,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate256.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate257.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21721,12 +21833,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate256.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate257.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate256.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate257.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -21735,19 +21847,19 @@ return false;
 }
 }
 else {
-validate256.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate257.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate256.errors = vErrors;
+validate257.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsList_query = validate257;
-const schema476 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"state":{"description":"State of the tenants. All by default.","$ref":"spec://protocol/#/$defs/TenantState"}},"required":[],"$id":"spec://export/TenantsList_query"};
-const schema478 = {"description":"State of a tenant.","type":"string","enum":["active","suspended","archived","purging","purged"]};
+export const TenantsList_query = validate258;
+const schema478 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"state":{"description":"State of the tenants. All by default.","$ref":"spec://protocol/#/$defs/TenantState"}},"required":[],"$id":"spec://export/TenantsList_query"};
+const schema480 = {"description":"State of a tenant.","type":"string","enum":["active","suspended","archived","purging","purged"]};
 
-function validate257(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate258(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -21760,7 +21872,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate257.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate258.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -21775,7 +21887,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate257.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate258.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -21789,12 +21901,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate257.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate258.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate257.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate258.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -21819,7 +21931,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate257.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate258.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21833,12 +21945,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate257.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate258.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate257.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate258.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -21864,7 +21976,7 @@ else if(data2 === null){
 coerced2 = "";
 }
 else {
-validate257.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/TenantState/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate258.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/TenantState/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21876,7 +21988,7 @@ data["state"] = coerced2;
 }
 }
 if(!(((((data2 === "active") || (data2 === "suspended")) || (data2 === "archived")) || (data2 === "purging")) || (data2 === "purged"))){
-validate257.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/TenantState/enum",keyword:"enum",params:{allowedValues: schema478.enum},message:"must be equal to one of the allowed values"}];
+validate258.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/TenantState/enum",keyword:"enum",params:{allowedValues: schema480.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs8 === errors;
@@ -21888,18 +22000,18 @@ var valid0 = true;
 }
 }
 else {
-validate257.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate258.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate257.errors = vErrors;
+validate258.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsCreate_header = validate258;
-const schema479 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/TenantsCreate_header"};
+export const TenantsCreate_header = validate259;
+const schema481 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/TenantsCreate_header"};
 
-function validate258(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate259(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsCreate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -21919,7 +22031,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate258.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate259.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -21933,74 +22045,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate258.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate259.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate258.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
-validate258.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate258.errors = vErrors;
-return errors === 0;
-}
-
-export const TenantsRead_path = validate259;
-const schema480 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsRead_path"};
-const schema481 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
-const pattern158 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", "");
-
-function validate259(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/TenantsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.tenantId === undefined) && (missing0 = "tenantId")){
-validate259.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.tenantId !== undefined){
-let data0 = data.tenantId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate259.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["tenantId"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern158.test(data0)){
-validate259.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+validate259.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -22017,11 +22067,13 @@ validate259.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsUpdate_path = validate260;
-const schema482 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsUpdate_path"};
+export const TenantsRead_path = validate260;
+const schema482 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsRead_path"};
+const schema483 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
+const pattern158 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", "");
 
 function validate260(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/TenantsUpdate_path" */;
+/*# sourceURL="spec://export/TenantsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -22077,10 +22129,70 @@ validate260.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsUpdate_header = validate261;
-const schema484 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/TenantsUpdate_header"};
+export const TenantsUpdate_path = validate261;
+const schema484 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsUpdate_path"};
 
 function validate261(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/TenantsUpdate_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.tenantId === undefined) && (missing0 = "tenantId")){
+validate261.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.tenantId !== undefined){
+let data0 = data.tenantId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate261.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["tenantId"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern158.test(data0)){
+validate261.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate261.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate261.errors = vErrors;
+return errors === 0;
+}
+
+export const TenantsUpdate_header = validate262;
+const schema486 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/TenantsUpdate_header"};
+
+function validate262(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsUpdate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -22100,7 +22212,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate261.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate262.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -22131,7 +22243,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate261.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate262.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -22150,66 +22262,6 @@ var valid0 = true;
 }
 }
 else {
-validate261.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate261.errors = vErrors;
-return errors === 0;
-}
-
-export const TenantsInvite_path = validate262;
-const schema485 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsInvite_path"};
-
-function validate262(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/TenantsInvite_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.tenantId === undefined) && (missing0 = "tenantId")){
-validate262.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.tenantId !== undefined){
-let data0 = data.tenantId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate262.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["tenantId"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern158.test(data0)){
-validate262.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
 validate262.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -22218,11 +22270,11 @@ validate262.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsSuspend_path = validate263;
-const schema487 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsSuspend_path"};
+export const TenantsInvite_path = validate263;
+const schema487 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsInvite_path"};
 
 function validate263(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/TenantsSuspend_path" */;
+/*# sourceURL="spec://export/TenantsInvite_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -22278,10 +22330,70 @@ validate263.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsSuspend_header = validate264;
-const schema489 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/TenantsSuspend_header"};
+export const TenantsSuspend_path = validate264;
+const schema489 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsSuspend_path"};
 
 function validate264(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/TenantsSuspend_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.tenantId === undefined) && (missing0 = "tenantId")){
+validate264.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.tenantId !== undefined){
+let data0 = data.tenantId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate264.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["tenantId"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern158.test(data0)){
+validate264.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate264.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate264.errors = vErrors;
+return errors === 0;
+}
+
+export const TenantsSuspend_header = validate265;
+const schema491 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/TenantsSuspend_header"};
+
+function validate265(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsSuspend_header" */;
 let vErrors = null;
 let errors = 0;
@@ -22301,7 +22413,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate264.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate265.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -22315,12 +22427,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate264.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate265.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate264.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate265.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -22329,18 +22441,18 @@ return false;
 }
 }
 else {
-validate264.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate265.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate264.errors = vErrors;
+validate265.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsResume_path = validate265;
-const schema490 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsResume_path"};
+export const TenantsResume_path = validate266;
+const schema492 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsResume_path"};
 
-function validate265(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate266(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsResume_path" */;
 let vErrors = null;
 let errors = 0;
@@ -22348,7 +22460,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.tenantId === undefined) && (missing0 = "tenantId")){
-validate265.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate266.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -22366,7 +22478,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate265.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate266.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -22380,7 +22492,7 @@ data["tenantId"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern158.test(data0)){
-validate265.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+validate266.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
 return false;
 }
 }
@@ -22389,18 +22501,18 @@ return false;
 }
 }
 else {
-validate265.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate266.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate265.errors = vErrors;
+validate266.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsResume_header = validate266;
-const schema492 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/TenantsResume_header"};
+export const TenantsResume_header = validate267;
+const schema494 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/TenantsResume_header"};
 
-function validate266(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate267(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsResume_header" */;
 let vErrors = null;
 let errors = 0;
@@ -22420,7 +22532,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate266.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate267.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -22434,12 +22546,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate266.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate267.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate266.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate267.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -22448,18 +22560,18 @@ return false;
 }
 }
 else {
-validate266.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate267.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate266.errors = vErrors;
+validate267.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsArchive_path = validate267;
-const schema493 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsArchive_path"};
+export const TenantsArchive_path = validate268;
+const schema495 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsArchive_path"};
 
-function validate267(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate268(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsArchive_path" */;
 let vErrors = null;
 let errors = 0;
@@ -22467,7 +22579,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.tenantId === undefined) && (missing0 = "tenantId")){
-validate267.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate268.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -22485,7 +22597,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate267.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate268.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -22499,7 +22611,7 @@ data["tenantId"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern158.test(data0)){
-validate267.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+validate268.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
 return false;
 }
 }
@@ -22508,18 +22620,18 @@ return false;
 }
 }
 else {
-validate267.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate268.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate267.errors = vErrors;
+validate268.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsArchive_header = validate268;
-const schema495 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/TenantsArchive_header"};
+export const TenantsArchive_header = validate269;
+const schema497 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/TenantsArchive_header"};
 
-function validate268(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate269(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsArchive_header" */;
 let vErrors = null;
 let errors = 0;
@@ -22539,7 +22651,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate268.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate269.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -22553,12 +22665,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate268.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate269.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate268.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate269.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -22567,18 +22679,18 @@ return false;
 }
 }
 else {
-validate268.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate269.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate268.errors = vErrors;
+validate269.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsPurge_path = validate269;
-const schema496 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsPurge_path"};
+export const TenantsPurge_path = validate270;
+const schema498 = {"type":"object","properties":{"tenantId":{"$ref":"spec://protocol/#/$defs/TenantId"}},"required":["tenantId"],"$id":"spec://export/TenantsPurge_path"};
 
-function validate269(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate270(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsPurge_path" */;
 let vErrors = null;
 let errors = 0;
@@ -22586,7 +22698,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.tenantId === undefined) && (missing0 = "tenantId")){
-validate269.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate270.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -22604,7 +22716,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate269.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate270.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -22618,7 +22730,7 @@ data["tenantId"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern158.test(data0)){
-validate269.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+validate270.errors = [{instancePath:instancePath+"/tenantId",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
 return false;
 }
 }
@@ -22627,18 +22739,18 @@ return false;
 }
 }
 else {
-validate269.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate270.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate269.errors = vErrors;
+validate270.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsPurge_header = validate270;
-const schema498 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/TenantsPurge_header"};
+export const TenantsPurge_header = validate271;
+const schema500 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/TenantsPurge_header"};
 
-function validate270(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate271(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsPurge_header" */;
 let vErrors = null;
 let errors = 0;
@@ -22658,7 +22770,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate270.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate271.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -22672,12 +22784,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate270.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate271.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate270.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate271.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -22686,18 +22798,18 @@ return false;
 }
 }
 else {
-validate270.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate271.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate270.errors = vErrors;
+validate271.errors = vErrors;
 return errors === 0;
 }
 
-export const FlagsWrite_header = validate271;
-const schema499 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/FlagsWrite_header"};
+export const FlagsWrite_header = validate272;
+const schema501 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/FlagsWrite_header"};
 
-function validate271(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate272(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/FlagsWrite_header" */;
 let vErrors = null;
 let errors = 0;
@@ -22717,7 +22829,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate271.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate272.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -22748,7 +22860,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate271.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate272.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -22767,18 +22879,18 @@ var valid0 = true;
 }
 }
 else {
-validate271.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate272.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate271.errors = vErrors;
+validate272.errors = vErrors;
 return errors === 0;
 }
 
-export const GatewaysList_query = validate272;
-const schema500 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/GatewaysList_query"};
+export const GatewaysList_query = validate273;
+const schema502 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/GatewaysList_query"};
 
-function validate272(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate273(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GatewaysList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -22791,7 +22903,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate272.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate273.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -22806,7 +22918,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate272.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate273.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -22820,12 +22932,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate272.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate273.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate272.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate273.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -22850,7 +22962,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate272.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate273.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -22864,12 +22976,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate272.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate273.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate272.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate273.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -22883,70 +22995,6 @@ var valid0 = true;
 }
 }
 else {
-validate272.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate272.errors = vErrors;
-return errors === 0;
-}
-
-export const GatewaysRead_path = validate273;
-const schema502 = {"type":"object","properties":{"gatewayId":{"$ref":"spec://protocol/#/$defs/GatewayId"}},"required":["gatewayId"],"$id":"spec://export/GatewaysRead_path"};
-const schema503 = {"description":"ID of a gateway. Each start of its process has a new one.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-
-function validate273(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GatewaysRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.gatewayId === undefined) && (missing0 = "gatewayId")){
-validate273.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.gatewayId !== undefined){
-let data0 = data.gatewayId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate273.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["gatewayId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "gatewayId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate273.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
 validate273.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -22955,11 +23003,12 @@ validate273.errors = vErrors;
 return errors === 0;
 }
 
-export const GatewaysDrain_path = validate274;
-const schema504 = {"type":"object","properties":{"gatewayId":{"$ref":"spec://protocol/#/$defs/GatewayId"}},"required":["gatewayId"],"$id":"spec://export/GatewaysDrain_path"};
+export const GatewaysRead_path = validate274;
+const schema504 = {"type":"object","properties":{"gatewayId":{"$ref":"spec://protocol/#/$defs/GatewayId"}},"required":["gatewayId"],"$id":"spec://export/GatewaysRead_path"};
+const schema505 = {"description":"ID of a gateway. Each start of its process has a new one.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate274(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GatewaysDrain_path" */;
+/*# sourceURL="spec://export/GatewaysRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -23018,10 +23067,73 @@ validate274.errors = vErrors;
 return errors === 0;
 }
 
-export const GatewaysDrain_header = validate275;
-const schema506 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/GatewaysDrain_header"};
+export const GatewaysDrain_path = validate275;
+const schema506 = {"type":"object","properties":{"gatewayId":{"$ref":"spec://protocol/#/$defs/GatewayId"}},"required":["gatewayId"],"$id":"spec://export/GatewaysDrain_path"};
 
 function validate275(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/GatewaysDrain_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.gatewayId === undefined) && (missing0 = "gatewayId")){
+validate275.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.gatewayId !== undefined){
+let data0 = data.gatewayId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate275.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["gatewayId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "gatewayId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate275.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate275.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate275.errors = vErrors;
+return errors === 0;
+}
+
+export const GatewaysDrain_header = validate276;
+const schema508 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/GatewaysDrain_header"};
+
+function validate276(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GatewaysDrain_header" */;
 let vErrors = null;
 let errors = 0;
@@ -23041,7 +23153,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate275.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate276.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -23055,215 +23167,14 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate275.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate276.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate275.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate276.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
-}
-}
-}
-}
-}
-else {
-validate275.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate275.errors = vErrors;
-return errors === 0;
-}
-
-export const GatewaysListClaims_query = validate276;
-const schema507 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"gatewayId":{"description":"The owner. All gateways by default.","$ref":"spec://protocol/#/$defs/GatewayId"},"kind":{"description":"Kind of the claims, for example `session`. All by default.","type":"string","pattern":"^[a-z][a-z-]{0,63}$"}},"required":[],"$id":"spec://export/GatewaysListClaims_query"};
-const pattern168 = new RegExp("^[a-z][a-z-]{0,63}$", "");
-
-function validate276(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GatewaysListClaims_query" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.limit === undefined){
-data.limit = 50;
-}
-let data0 = data.limit;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string" && !func2(data0, "integer")){
-validate276.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
-return false;
-}
-var valid1 = _errs2 === errors;
-if(valid1){
-const _errs3 = errors;
-if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 === "boolean" || data0 === null
-              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
-coerced0 = +data0;
-}
-else {
-validate276.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["limit"] = coerced0;
-}
-}
-}
-if(errors === _errs3){
-if((typeof data0 == "number") && (isFinite(data0))){
-if(data0 > 200 || isNaN(data0)){
-validate276.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
-return false;
-}
-else {
-if(data0 < 1 || isNaN(data0)){
-validate276.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid1 = _errs3 === errors;
-}
-var valid0 = _errs1 === errors;
-if(valid0){
-if(data.cursor !== undefined){
-let data1 = data.cursor;
-const _errs5 = errors;
-const _errs6 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate276.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["cursor"] = coerced1;
-}
-}
-}
-if(errors === _errs6){
-if(typeof data1 === "string"){
-if(data1.length > 512 && func3(data1) > 512){
-validate276.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate276.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.gatewayId !== undefined){
-let data2 = data.gatewayId;
-const _errs8 = errors;
-const _errs9 = errors;
-if(typeof data2 !== "string"){
-let dataType2 = typeof data2;
-let coerced2 = undefined;
-if(!(coerced2 !== undefined)){
-if(dataType2 == "number" || dataType2 == "boolean"){
-coerced2 = "" + data2;
-}
-else if(data2 === null){
-coerced2 = "";
-}
-else {
-validate276.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced2 !== undefined){
-data2 = coerced2;
-if(data !== undefined){
-data["gatewayId"] = coerced2;
-}
-}
-}
-if(typeof data2 === "string"){
-func19(data2, data, "gatewayId");
-}
-if(errors === _errs9){
-if(typeof data2 === "string"){
-if(!pattern8.test(data2)){
-validate276.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.kind !== undefined){
-let data3 = data.kind;
-const _errs11 = errors;
-if(typeof data3 !== "string"){
-let dataType3 = typeof data3;
-let coerced3 = undefined;
-if(!(coerced3 !== undefined)){
-if(dataType3 == "number" || dataType3 == "boolean"){
-coerced3 = "" + data3;
-}
-else if(data3 === null){
-coerced3 = "";
-}
-else {
-validate276.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced3 !== undefined){
-data3 = coerced3;
-if(data !== undefined){
-data["kind"] = coerced3;
-}
-}
-}
-if(errors === _errs11){
-if(typeof data3 === "string"){
-if(!pattern168.test(data3)){
-validate276.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z-]{0,63}$"},message:"must match pattern \""+"^[a-z][a-z-]{0,63}$"+"\""}];
-return false;
-}
-}
-}
-var valid0 = _errs11 === errors;
-}
-else {
-var valid0 = true;
 }
 }
 }
@@ -23278,11 +23189,12 @@ validate276.errors = vErrors;
 return errors === 0;
 }
 
-export const GatewaysListTakeovers_query = validate277;
-const schema510 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/GatewaysListTakeovers_query"};
+export const GatewaysListClaims_query = validate277;
+const schema509 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"gatewayId":{"description":"The owner. All gateways by default.","$ref":"spec://protocol/#/$defs/GatewayId"},"kind":{"description":"Kind of the claims, for example `session`. All by default.","type":"string","pattern":"^[a-z][a-z-]{0,63}$"}},"required":[],"$id":"spec://export/GatewaysListClaims_query"};
+const pattern168 = new RegExp("^[a-z][a-z-]{0,63}$", "");
 
 function validate277(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GatewaysListTakeovers_query" */;
+/*# sourceURL="spec://export/GatewaysListClaims_query" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -23383,6 +23295,90 @@ var valid0 = _errs5 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.gatewayId !== undefined){
+let data2 = data.gatewayId;
+const _errs8 = errors;
+const _errs9 = errors;
+if(typeof data2 !== "string"){
+let dataType2 = typeof data2;
+let coerced2 = undefined;
+if(!(coerced2 !== undefined)){
+if(dataType2 == "number" || dataType2 == "boolean"){
+coerced2 = "" + data2;
+}
+else if(data2 === null){
+coerced2 = "";
+}
+else {
+validate277.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced2 !== undefined){
+data2 = coerced2;
+if(data !== undefined){
+data["gatewayId"] = coerced2;
+}
+}
+}
+if(typeof data2 === "string"){
+func19(data2, data, "gatewayId");
+}
+if(errors === _errs9){
+if(typeof data2 === "string"){
+if(!pattern8.test(data2)){
+validate277.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.kind !== undefined){
+let data3 = data.kind;
+const _errs11 = errors;
+if(typeof data3 !== "string"){
+let dataType3 = typeof data3;
+let coerced3 = undefined;
+if(!(coerced3 !== undefined)){
+if(dataType3 == "number" || dataType3 == "boolean"){
+coerced3 = "" + data3;
+}
+else if(data3 === null){
+coerced3 = "";
+}
+else {
+validate277.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced3 !== undefined){
+data3 = coerced3;
+if(data !== undefined){
+data["kind"] = coerced3;
+}
+}
+}
+if(errors === _errs11){
+if(typeof data3 === "string"){
+if(!pattern168.test(data3)){
+validate277.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z-]{0,63}$"},message:"must match pattern \""+"^[a-z][a-z-]{0,63}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
 }
 }
 else {
@@ -23394,74 +23390,11 @@ validate277.errors = vErrors;
 return errors === 0;
 }
 
-export const GatewaysListMoves_path = validate278;
-const schema512 = {"type":"object","properties":{"gatewayId":{"$ref":"spec://protocol/#/$defs/GatewayId"}},"required":["gatewayId"],"$id":"spec://export/GatewaysListMoves_path"};
+export const GatewaysListTakeovers_query = validate278;
+const schema512 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/GatewaysListTakeovers_query"};
 
 function validate278(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GatewaysListMoves_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.gatewayId === undefined) && (missing0 = "gatewayId")){
-validate278.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.gatewayId !== undefined){
-let data0 = data.gatewayId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate278.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["gatewayId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "gatewayId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate278.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
-validate278.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate278.errors = vErrors;
-return errors === 0;
-}
-
-export const GatewaysListMoves_query = validate279;
-const schema514 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/GatewaysListMoves_query"};
-
-function validate279(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GatewaysListMoves_query" */;
+/*# sourceURL="spec://export/GatewaysListTakeovers_query" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -23473,7 +23406,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate279.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate278.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -23488,7 +23421,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate279.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate278.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -23502,12 +23435,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate279.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate278.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate279.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate278.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -23532,7 +23465,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate279.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate278.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -23546,12 +23479,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate279.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate278.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate279.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate278.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -23565,6 +23498,69 @@ var valid0 = true;
 }
 }
 else {
+validate278.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate278.errors = vErrors;
+return errors === 0;
+}
+
+export const GatewaysListMoves_path = validate279;
+const schema514 = {"type":"object","properties":{"gatewayId":{"$ref":"spec://protocol/#/$defs/GatewayId"}},"required":["gatewayId"],"$id":"spec://export/GatewaysListMoves_path"};
+
+function validate279(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/GatewaysListMoves_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.gatewayId === undefined) && (missing0 = "gatewayId")){
+validate279.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.gatewayId !== undefined){
+let data0 = data.gatewayId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate279.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["gatewayId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "gatewayId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate279.errors = [{instancePath:instancePath+"/gatewayId",schemaPath:"spec://protocol/#/$defs/GatewayId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
 validate279.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -23573,12 +23569,11 @@ validate279.errors = vErrors;
 return errors === 0;
 }
 
-export const BillingLedger_query = validate280;
-const schema516 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"kind":{"description":"Kind of the entries. All by default.","$ref":"spec://protocol/#/$defs/LedgerEntryKind"},"sessionId":{"description":"Session of the turns.","$ref":"spec://protocol/#/$defs/SessionId"},"userId":{"description":"User who ran the turns, or granted the credits.","$ref":"spec://protocol/#/$defs/UserId"},"from":{"description":"Time of the first entry.","$ref":"spec://protocol/#/$defs/Instant"},"to":{"description":"Time after the last entry.","$ref":"spec://protocol/#/$defs/Instant"}},"required":[],"$id":"spec://export/BillingLedger_query"};
-const schema518 = {"description":"Kind of a ledger entry.","type":"string","enum":["grant","reservation","release","spending"]};
+export const GatewaysListMoves_query = validate280;
+const schema516 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/GatewaysListMoves_query"};
 
 function validate280(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/BillingLedger_query" */;
+/*# sourceURL="spec://export/GatewaysListMoves_query" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -23679,6 +23674,123 @@ var valid0 = _errs5 === errors;
 else {
 var valid0 = true;
 }
+}
+}
+else {
+validate280.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate280.errors = vErrors;
+return errors === 0;
+}
+
+export const BillingLedger_query = validate281;
+const schema518 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"kind":{"description":"Kind of the entries. All by default.","$ref":"spec://protocol/#/$defs/LedgerEntryKind"},"sessionId":{"description":"Session of the turns.","$ref":"spec://protocol/#/$defs/SessionId"},"userId":{"description":"User who ran the turns, or granted the credits.","$ref":"spec://protocol/#/$defs/UserId"},"from":{"description":"Time of the first entry.","$ref":"spec://protocol/#/$defs/Instant"},"to":{"description":"Time after the last entry.","$ref":"spec://protocol/#/$defs/Instant"}},"required":[],"$id":"spec://export/BillingLedger_query"};
+const schema520 = {"description":"Kind of a ledger entry.","type":"string","enum":["grant","reservation","release","spending"]};
+
+function validate281(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/BillingLedger_query" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 50;
+}
+let data0 = data.limit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string" && !func2(data0, "integer")){
+validate281.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid1 = _errs2 === errors;
+if(valid1){
+const _errs3 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 === "boolean" || data0 === null
+              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
+coerced0 = +data0;
+}
+else {
+validate281.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["limit"] = coerced0;
+}
+}
+}
+if(errors === _errs3){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 200 || isNaN(data0)){
+validate281.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate281.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid1 = _errs3 === errors;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data1 = data.cursor;
+const _errs5 = errors;
+const _errs6 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate281.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["cursor"] = coerced1;
+}
+}
+}
+if(errors === _errs6){
+if(typeof data1 === "string"){
+if(data1.length > 512 && func3(data1) > 512){
+validate281.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate281.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
 if(valid0){
 if(data.kind !== undefined){
 let data2 = data.kind;
@@ -23694,7 +23806,7 @@ else if(data2 === null){
 coerced2 = "";
 }
 else {
-validate280.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/LedgerEntryKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate281.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/LedgerEntryKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -23706,7 +23818,7 @@ data["kind"] = coerced2;
 }
 }
 if(!((((data2 === "grant") || (data2 === "reservation")) || (data2 === "release")) || (data2 === "spending"))){
-validate280.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/LedgerEntryKind/enum",keyword:"enum",params:{allowedValues: schema518.enum},message:"must be equal to one of the allowed values"}];
+validate281.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/LedgerEntryKind/enum",keyword:"enum",params:{allowedValues: schema520.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs8 === errors;
@@ -23730,7 +23842,7 @@ else if(data3 === null){
 coerced3 = "";
 }
 else {
-validate280.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate281.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -23747,7 +23859,7 @@ func19(data3, data, "sessionId");
 if(errors === _errs12){
 if(typeof data3 === "string"){
 if(!pattern8.test(data3)){
-validate280.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate281.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -23773,7 +23885,7 @@ else if(data4 === null){
 coerced4 = "";
 }
 else {
-validate280.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate281.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -23787,12 +23899,12 @@ data["userId"] = coerced4;
 if(errors === _errs15){
 if(typeof data4 === "string"){
 if(data4.length > 255 && func3(data4) > 255){
-validate280.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate281.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data4.length < 1){
-validate280.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate281.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -23819,7 +23931,7 @@ else if(data5 === null){
 coerced5 = "";
 }
 else {
-validate280.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate281.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -23833,7 +23945,7 @@ data["from"] = coerced5;
 if(errors === _errs18){
 if(typeof data5 === "string"){
 if(!pattern0.test(data5)){
-validate280.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
+validate281.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
 }
 }
@@ -23859,7 +23971,7 @@ else if(data6 === null){
 coerced6 = "";
 }
 else {
-validate280.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate281.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -23873,7 +23985,7 @@ data["to"] = coerced6;
 if(errors === _errs21){
 if(typeof data6 === "string"){
 if(!pattern0.test(data6)){
-validate280.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
+validate281.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
 }
 }
@@ -23891,18 +24003,18 @@ var valid0 = true;
 }
 }
 else {
-validate280.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate281.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate280.errors = vErrors;
+validate281.errors = vErrors;
 return errors === 0;
 }
 
-export const BillingExport_query = validate281;
-const schema523 = {"type":"object","properties":{"kind":{"description":"Kind of the entries. All by default.","$ref":"spec://protocol/#/$defs/LedgerEntryKind"},"sessionId":{"description":"Session of the turns.","$ref":"spec://protocol/#/$defs/SessionId"},"userId":{"description":"User who ran the turns, or granted the credits.","$ref":"spec://protocol/#/$defs/UserId"},"from":{"description":"Time of the first entry.","$ref":"spec://protocol/#/$defs/Instant"},"to":{"description":"Time after the last entry.","$ref":"spec://protocol/#/$defs/Instant"}},"required":[],"$id":"spec://export/BillingExport_query"};
+export const BillingExport_query = validate282;
+const schema525 = {"type":"object","properties":{"kind":{"description":"Kind of the entries. All by default.","$ref":"spec://protocol/#/$defs/LedgerEntryKind"},"sessionId":{"description":"Session of the turns.","$ref":"spec://protocol/#/$defs/SessionId"},"userId":{"description":"User who ran the turns, or granted the credits.","$ref":"spec://protocol/#/$defs/UserId"},"from":{"description":"Time of the first entry.","$ref":"spec://protocol/#/$defs/Instant"},"to":{"description":"Time after the last entry.","$ref":"spec://protocol/#/$defs/Instant"}},"required":[],"$id":"spec://export/BillingExport_query"};
 
-function validate281(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate282(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/BillingExport_query" */;
 let vErrors = null;
 let errors = 0;
@@ -23922,7 +24034,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate281.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/LedgerEntryKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate282.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/LedgerEntryKind/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -23934,7 +24046,7 @@ data["kind"] = coerced0;
 }
 }
 if(!((((data0 === "grant") || (data0 === "reservation")) || (data0 === "release")) || (data0 === "spending"))){
-validate281.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/LedgerEntryKind/enum",keyword:"enum",params:{allowedValues: schema518.enum},message:"must be equal to one of the allowed values"}];
+validate282.errors = [{instancePath:instancePath+"/kind",schemaPath:"spec://protocol/#/$defs/LedgerEntryKind/enum",keyword:"enum",params:{allowedValues: schema520.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -23958,7 +24070,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate281.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate282.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -23975,7 +24087,7 @@ func19(data1, data, "sessionId");
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern8.test(data1)){
-validate281.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate282.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -24001,7 +24113,7 @@ else if(data2 === null){
 coerced2 = "";
 }
 else {
-validate281.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate282.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24015,12 +24127,12 @@ data["userId"] = coerced2;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(data2.length > 255 && func3(data2) > 255){
-validate281.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate282.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate281.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate282.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -24047,7 +24159,7 @@ else if(data3 === null){
 coerced3 = "";
 }
 else {
-validate281.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate282.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24061,7 +24173,7 @@ data["from"] = coerced3;
 if(errors === _errs11){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
-validate281.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
+validate282.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
 }
 }
@@ -24087,7 +24199,7 @@ else if(data4 === null){
 coerced4 = "";
 }
 else {
-validate281.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate282.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24101,7 +24213,7 @@ data["to"] = coerced4;
 if(errors === _errs14){
 if(typeof data4 === "string"){
 if(!pattern0.test(data4)){
-validate281.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
+validate282.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
 }
 }
@@ -24117,21 +24229,21 @@ var valid0 = true;
 }
 }
 else {
-validate281.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate282.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate281.errors = vErrors;
+validate282.errors = vErrors;
 return errors === 0;
 }
 
-export const BillingUsage_query = validate282;
-const schema529 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"by":{"description":"Dimension of the groups.","$ref":"spec://protocol/#/$defs/UsageGroup","default":"day"},"from":{"description":"First day.","$ref":"spec://protocol/#/$defs/Day"},"to":{"description":"Last day.","$ref":"spec://protocol/#/$defs/Day"}},"required":[],"$id":"spec://export/BillingUsage_query"};
-const schema531 = {"description":"Dimension by which usage is summed up.","type":"string","enum":["day","session","user","project","agent","model"]};
-const schema532 = {"description":"Day in UTC, for example `2026-12-24`.","type":"string","pattern":"^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$"};
+export const BillingUsage_query = validate283;
+const schema531 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"by":{"description":"Dimension of the groups.","$ref":"spec://protocol/#/$defs/UsageGroup","default":"day"},"from":{"description":"First day.","$ref":"spec://protocol/#/$defs/Day"},"to":{"description":"Last day.","$ref":"spec://protocol/#/$defs/Day"}},"required":[],"$id":"spec://export/BillingUsage_query"};
+const schema533 = {"description":"Dimension by which usage is summed up.","type":"string","enum":["day","session","user","project","agent","model"]};
+const schema534 = {"description":"Day in UTC, for example `2026-12-24`.","type":"string","pattern":"^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$"};
 const pattern176 = new RegExp("^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$", "");
 
-function validate282(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate283(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/BillingUsage_query" */;
 let vErrors = null;
 let errors = 0;
@@ -24147,7 +24259,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate282.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate283.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -24162,7 +24274,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate282.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate283.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -24176,12 +24288,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate282.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate283.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate282.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate283.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -24206,7 +24318,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate282.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate283.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24220,12 +24332,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate282.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate283.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate282.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate283.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -24250,7 +24362,7 @@ else if(data2 === null){
 coerced2 = "";
 }
 else {
-validate282.errors = [{instancePath:instancePath+"/by",schemaPath:"spec://protocol/#/$defs/UsageGroup/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate283.errors = [{instancePath:instancePath+"/by",schemaPath:"spec://protocol/#/$defs/UsageGroup/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24262,7 +24374,7 @@ data["by"] = coerced2;
 }
 }
 if(!((((((data2 === "day") || (data2 === "session")) || (data2 === "user")) || (data2 === "project")) || (data2 === "agent")) || (data2 === "model"))){
-validate282.errors = [{instancePath:instancePath+"/by",schemaPath:"spec://protocol/#/$defs/UsageGroup/enum",keyword:"enum",params:{allowedValues: schema531.enum},message:"must be equal to one of the allowed values"}];
+validate283.errors = [{instancePath:instancePath+"/by",schemaPath:"spec://protocol/#/$defs/UsageGroup/enum",keyword:"enum",params:{allowedValues: schema533.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs8 === errors;
@@ -24282,7 +24394,7 @@ else if(data3 === null){
 coerced3 = "";
 }
 else {
-validate282.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Day/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate283.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Day/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24296,7 +24408,7 @@ data["from"] = coerced3;
 if(errors === _errs12){
 if(typeof data3 === "string"){
 if(!pattern176.test(data3)){
-validate282.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Day/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$"},message:"must match pattern \""+"^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$"+"\""}];
+validate283.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Day/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$"},message:"must match pattern \""+"^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$"+"\""}];
 return false;
 }
 }
@@ -24322,7 +24434,7 @@ else if(data4 === null){
 coerced4 = "";
 }
 else {
-validate282.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Day/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate283.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Day/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24336,7 +24448,7 @@ data["to"] = coerced4;
 if(errors === _errs15){
 if(typeof data4 === "string"){
 if(!pattern176.test(data4)){
-validate282.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Day/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$"},message:"must match pattern \""+"^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$"+"\""}];
+validate283.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Day/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$"},message:"must match pattern \""+"^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$"+"\""}];
 return false;
 }
 }
@@ -24352,18 +24464,18 @@ var valid0 = true;
 }
 }
 else {
-validate282.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate283.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate282.errors = vErrors;
+validate283.errors = vErrors;
 return errors === 0;
 }
 
-export const BillingGrant_header = validate283;
-const schema534 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/BillingGrant_header"};
+export const BillingGrant_header = validate284;
+const schema536 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/BillingGrant_header"};
 
-function validate283(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate284(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/BillingGrant_header" */;
 let vErrors = null;
 let errors = 0;
@@ -24383,7 +24495,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate283.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate284.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24397,12 +24509,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate283.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate284.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate283.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate284.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -24411,18 +24523,18 @@ return false;
 }
 }
 else {
-validate283.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate284.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate283.errors = vErrors;
+validate284.errors = vErrors;
 return errors === 0;
 }
 
-export const BillingWriteBudget_header = validate284;
-const schema535 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/BillingWriteBudget_header"};
+export const BillingWriteBudget_header = validate285;
+const schema537 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/BillingWriteBudget_header"};
 
-function validate284(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate285(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/BillingWriteBudget_header" */;
 let vErrors = null;
 let errors = 0;
@@ -24442,7 +24554,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate284.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate285.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24473,7 +24585,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate284.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate285.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24492,18 +24604,18 @@ var valid0 = true;
 }
 }
 else {
-validate284.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate285.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate284.errors = vErrors;
+validate285.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsList_query = validate285;
-const schema536 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/AutomationsList_query"};
+export const AutomationsList_query = validate286;
+const schema538 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/AutomationsList_query"};
 
-function validate285(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate286(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -24516,7 +24628,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate285.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate286.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -24531,7 +24643,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate285.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate286.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -24545,12 +24657,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate285.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate286.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate285.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate286.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -24575,7 +24687,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate285.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate286.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24589,12 +24701,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate285.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate286.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate285.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate286.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -24608,18 +24720,18 @@ var valid0 = true;
 }
 }
 else {
-validate285.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate286.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate285.errors = vErrors;
+validate286.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsCreate_header = validate286;
-const schema538 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/AutomationsCreate_header"};
+export const AutomationsCreate_header = validate287;
+const schema540 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/AutomationsCreate_header"};
 
-function validate286(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate287(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsCreate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -24639,7 +24751,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate286.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate287.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24653,76 +24765,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate286.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate287.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate286.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
-validate286.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate286.errors = vErrors;
-return errors === 0;
-}
-
-export const AutomationsRead_path = validate287;
-const schema539 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsRead_path"};
-const schema540 = {"description":"ID of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-
-function validate287(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AutomationsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.automationId === undefined) && (missing0 = "automationId")){
-validate287.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.automationId !== undefined){
-let data0 = data.automationId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate287.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["automationId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "automationId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate287.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate287.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -24739,11 +24787,12 @@ validate287.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsUpdate_path = validate288;
-const schema541 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsUpdate_path"};
+export const AutomationsRead_path = validate288;
+const schema541 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsRead_path"};
+const schema542 = {"description":"ID of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate288(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AutomationsUpdate_path" */;
+/*# sourceURL="spec://export/AutomationsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -24802,10 +24851,73 @@ validate288.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsUpdate_header = validate289;
-const schema543 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/AutomationsUpdate_header"};
+export const AutomationsUpdate_path = validate289;
+const schema543 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsUpdate_path"};
 
 function validate289(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/AutomationsUpdate_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.automationId === undefined) && (missing0 = "automationId")){
+validate289.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.automationId !== undefined){
+let data0 = data.automationId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate289.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["automationId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "automationId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate289.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate289.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate289.errors = vErrors;
+return errors === 0;
+}
+
+export const AutomationsUpdate_header = validate290;
+const schema545 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/AutomationsUpdate_header"};
+
+function validate290(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsUpdate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -24825,7 +24937,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate289.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate290.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24856,7 +24968,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate289.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate290.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24875,18 +24987,18 @@ var valid0 = true;
 }
 }
 else {
-validate289.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate290.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate289.errors = vErrors;
+validate290.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsDelete_path = validate290;
-const schema544 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsDelete_path"};
+export const AutomationsDelete_path = validate291;
+const schema546 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsDelete_path"};
 
-function validate290(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate291(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsDelete_path" */;
 let vErrors = null;
 let errors = 0;
@@ -24894,7 +25006,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.automationId === undefined) && (missing0 = "automationId")){
-validate290.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate291.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -24912,7 +25024,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate290.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate291.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -24929,7 +25041,7 @@ func19(data0, data, "automationId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate290.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate291.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -24938,18 +25050,18 @@ return false;
 }
 }
 else {
-validate290.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate291.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate290.errors = vErrors;
+validate291.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsDelete_header = validate291;
-const schema546 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/AutomationsDelete_header"};
+export const AutomationsDelete_header = validate292;
+const schema548 = {"type":"object","properties":{"if-match":{"description":"The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.","type":"string"},"if-none-match":{"description":"`ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.","type":"string"}},"required":[],"$id":"spec://export/AutomationsDelete_header"};
 
-function validate291(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate292(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsDelete_header" */;
 let vErrors = null;
 let errors = 0;
@@ -24969,7 +25081,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate291.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate292.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -25000,7 +25112,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate291.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate292.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -25019,18 +25131,18 @@ var valid0 = true;
 }
 }
 else {
-validate291.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate292.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate291.errors = vErrors;
+validate292.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsRun_path = validate292;
-const schema547 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsRun_path"};
+export const AutomationsRun_path = validate293;
+const schema549 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsRun_path"};
 
-function validate292(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate293(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsRun_path" */;
 let vErrors = null;
 let errors = 0;
@@ -25038,7 +25150,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.automationId === undefined) && (missing0 = "automationId")){
-validate292.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate293.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -25056,7 +25168,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate292.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate293.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -25073,7 +25185,7 @@ func19(data0, data, "automationId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate292.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate293.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -25082,18 +25194,18 @@ return false;
 }
 }
 else {
-validate292.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate293.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate292.errors = vErrors;
+validate293.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsRun_header = validate293;
-const schema549 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/AutomationsRun_header"};
+export const AutomationsRun_header = validate294;
+const schema551 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/AutomationsRun_header"};
 
-function validate293(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate294(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsRun_header" */;
 let vErrors = null;
 let errors = 0;
@@ -25113,7 +25225,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate293.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate294.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -25127,12 +25239,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate293.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate294.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate293.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate294.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -25141,18 +25253,18 @@ return false;
 }
 }
 else {
-validate293.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate294.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate293.errors = vErrors;
+validate294.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsPause_path = validate294;
-const schema550 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsPause_path"};
+export const AutomationsPause_path = validate295;
+const schema552 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsPause_path"};
 
-function validate294(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate295(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsPause_path" */;
 let vErrors = null;
 let errors = 0;
@@ -25160,7 +25272,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.automationId === undefined) && (missing0 = "automationId")){
-validate294.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate295.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -25178,7 +25290,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate294.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate295.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -25195,7 +25307,7 @@ func19(data0, data, "automationId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate294.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate295.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -25204,18 +25316,18 @@ return false;
 }
 }
 else {
-validate294.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate295.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate294.errors = vErrors;
+validate295.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsPause_header = validate295;
-const schema552 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/AutomationsPause_header"};
+export const AutomationsPause_header = validate296;
+const schema554 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/AutomationsPause_header"};
 
-function validate295(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate296(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsPause_header" */;
 let vErrors = null;
 let errors = 0;
@@ -25235,7 +25347,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate295.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate296.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -25249,12 +25361,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate295.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate296.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate295.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate296.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -25263,18 +25375,18 @@ return false;
 }
 }
 else {
-validate295.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate296.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate295.errors = vErrors;
+validate296.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsResume_path = validate296;
-const schema553 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsResume_path"};
+export const AutomationsResume_path = validate297;
+const schema555 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsResume_path"};
 
-function validate296(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate297(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsResume_path" */;
 let vErrors = null;
 let errors = 0;
@@ -25282,7 +25394,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.automationId === undefined) && (missing0 = "automationId")){
-validate296.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate297.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -25300,7 +25412,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate296.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate297.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -25317,7 +25429,7 @@ func19(data0, data, "automationId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate296.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate297.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -25326,18 +25438,18 @@ return false;
 }
 }
 else {
-validate296.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate297.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate296.errors = vErrors;
+validate297.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsResume_header = validate297;
-const schema555 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/AutomationsResume_header"};
+export const AutomationsResume_header = validate298;
+const schema557 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/AutomationsResume_header"};
 
-function validate297(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate298(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsResume_header" */;
 let vErrors = null;
 let errors = 0;
@@ -25357,7 +25469,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate297.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate298.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -25371,75 +25483,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate297.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate298.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate297.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
-validate297.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate297.errors = vErrors;
-return errors === 0;
-}
-
-export const AutomationsRotateUrl_path = validate298;
-const schema556 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsRotateUrl_path"};
-
-function validate298(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AutomationsRotateUrl_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.automationId === undefined) && (missing0 = "automationId")){
-validate298.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.automationId !== undefined){
-let data0 = data.automationId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate298.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["automationId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "automationId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate298.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate298.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -25456,11 +25505,11 @@ validate298.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsNext_path = validate299;
-const schema558 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsNext_path"};
+export const AutomationsRotateUrl_path = validate299;
+const schema558 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsRotateUrl_path"};
 
 function validate299(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AutomationsNext_path" */;
+/*# sourceURL="spec://export/AutomationsRotateUrl_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -25519,85 +25568,18 @@ validate299.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsNext_query = validate300;
-const schema560 = {"type":"object","properties":{"count":{"default":10,"allOf":[{"x-numeral":"integer"},{"description":"Number of times.","type":"integer","minimum":1,"maximum":100}]}},"required":[],"$id":"spec://export/AutomationsNext_query"};
+export const AutomationsNext_path = validate300;
+const schema560 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsNext_path"};
 
 function validate300(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AutomationsNext_query" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.count === undefined){
-data.count = 10;
-}
-let data0 = data.count;
-const _errs2 = errors;
-if(typeof data0 === "string" && !func2(data0, "integer")){
-validate300.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
-return false;
-}
-var valid1 = _errs2 === errors;
-if(valid1){
-const _errs3 = errors;
-if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 === "boolean" || data0 === null
-              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
-coerced0 = +data0;
-}
-else {
-validate300.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["count"] = coerced0;
-}
-}
-}
-if(errors === _errs3){
-if((typeof data0 == "number") && (isFinite(data0))){
-if(data0 > 100 || isNaN(data0)){
-validate300.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
-return false;
-}
-else {
-if(data0 < 1 || isNaN(data0)){
-validate300.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid1 = _errs3 === errors;
-}
-}
-else {
-validate300.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate300.errors = vErrors;
-return errors === 0;
-}
-
-export const AutomationsRuns_path = validate301;
-const schema561 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsRuns_path"};
-
-function validate301(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AutomationsRuns_path" */;
+/*# sourceURL="spec://export/AutomationsNext_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.automationId === undefined) && (missing0 = "automationId")){
-validate301.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate300.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -25615,7 +25597,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate301.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate300.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -25632,7 +25614,7 @@ func19(data0, data, "automationId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate301.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate300.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -25641,31 +25623,30 @@ return false;
 }
 }
 else {
-validate301.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate300.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate301.errors = vErrors;
+validate300.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsRuns_query = validate302;
-const schema563 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/AutomationsRuns_query"};
+export const AutomationsNext_query = validate301;
+const schema562 = {"type":"object","properties":{"count":{"default":10,"allOf":[{"x-numeral":"integer"},{"description":"Number of times.","type":"integer","minimum":1,"maximum":100}]}},"required":[],"$id":"spec://export/AutomationsNext_query"};
 
-function validate302(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AutomationsRuns_query" */;
+function validate301(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/AutomationsNext_query" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.limit === undefined){
-data.limit = 50;
+if(data.count === undefined){
+data.count = 10;
 }
-let data0 = data.limit;
-const _errs1 = errors;
+let data0 = data.count;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate302.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate301.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -25680,7 +25661,138 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate302.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate301.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["count"] = coerced0;
+}
+}
+}
+if(errors === _errs3){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 100 || isNaN(data0)){
+validate301.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate301.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid1 = _errs3 === errors;
+}
+}
+else {
+validate301.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate301.errors = vErrors;
+return errors === 0;
+}
+
+export const AutomationsRuns_path = validate302;
+const schema563 = {"type":"object","properties":{"automationId":{"$ref":"spec://protocol/#/$defs/AutomationId"}},"required":["automationId"],"$id":"spec://export/AutomationsRuns_path"};
+
+function validate302(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/AutomationsRuns_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.automationId === undefined) && (missing0 = "automationId")){
+validate302.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.automationId !== undefined){
+let data0 = data.automationId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate302.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["automationId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "automationId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate302.errors = [{instancePath:instancePath+"/automationId",schemaPath:"spec://protocol/#/$defs/AutomationId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate302.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate302.errors = vErrors;
+return errors === 0;
+}
+
+export const AutomationsRuns_query = validate303;
+const schema565 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/AutomationsRuns_query"};
+
+function validate303(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/AutomationsRuns_query" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 50;
+}
+let data0 = data.limit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string" && !func2(data0, "integer")){
+validate303.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid1 = _errs2 === errors;
+if(valid1){
+const _errs3 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 === "boolean" || data0 === null
+              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
+coerced0 = +data0;
+}
+else {
+validate303.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -25694,12 +25806,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate302.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate303.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate302.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate303.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -25724,7 +25836,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate302.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate303.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -25738,12 +25850,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate302.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate303.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate302.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate303.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -25757,70 +25869,6 @@ var valid0 = true;
 }
 }
 else {
-validate302.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate302.errors = vErrors;
-return errors === 0;
-}
-
-export const AutomationRunsRead_path = validate303;
-const schema565 = {"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"],"$id":"spec://export/AutomationRunsRead_path"};
-const schema566 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-
-function validate303(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AutomationRunsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.runId === undefined) && (missing0 = "runId")){
-validate303.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.runId !== undefined){
-let data0 = data.runId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate303.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["runId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "runId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate303.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
 validate303.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -25829,11 +25877,12 @@ validate303.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationRunsCancel_path = validate304;
-const schema567 = {"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"],"$id":"spec://export/AutomationRunsCancel_path"};
+export const AutomationRunsRead_path = validate304;
+const schema567 = {"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"],"$id":"spec://export/AutomationRunsRead_path"};
+const schema568 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate304(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AutomationRunsCancel_path" */;
+/*# sourceURL="spec://export/AutomationRunsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -25892,10 +25941,73 @@ validate304.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationRunsCancel_header = validate305;
-const schema569 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/AutomationRunsCancel_header"};
+export const AutomationRunsCancel_path = validate305;
+const schema569 = {"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"],"$id":"spec://export/AutomationRunsCancel_path"};
 
 function validate305(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/AutomationRunsCancel_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.runId === undefined) && (missing0 = "runId")){
+validate305.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.runId !== undefined){
+let data0 = data.runId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate305.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["runId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "runId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate305.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate305.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate305.errors = vErrors;
+return errors === 0;
+}
+
+export const AutomationRunsCancel_header = validate306;
+const schema571 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/AutomationRunsCancel_header"};
+
+function validate306(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationRunsCancel_header" */;
 let vErrors = null;
 let errors = 0;
@@ -25915,7 +26027,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate305.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate306.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -25929,12 +26041,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate305.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate306.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate305.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate306.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -25943,20 +26055,20 @@ return false;
 }
 }
 else {
-validate305.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate306.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate305.errors = vErrors;
+validate306.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationRunStepsDecide_path = validate306;
-const schema570 = {"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"step":{"$ref":"spec://protocol/#/$defs/StepName"}},"required":["runId","step"],"$id":"spec://export/AutomationRunStepsDecide_path"};
-const schema572 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
+export const AutomationRunStepsDecide_path = validate307;
+const schema572 = {"type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"step":{"$ref":"spec://protocol/#/$defs/StepName"}},"required":["runId","step"],"$id":"spec://export/AutomationRunStepsDecide_path"};
+const schema574 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
 const pattern190 = new RegExp("^[a-z][a-z0-9_]{0,39}$", "");
 
-function validate306(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate307(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationRunStepsDecide_path" */;
 let vErrors = null;
 let errors = 0;
@@ -25964,7 +26076,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.runId === undefined) && (missing0 = "runId")) || ((data.step === undefined) && (missing0 = "step"))){
-validate306.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate307.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -25983,7 +26095,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate306.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate307.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -26000,7 +26112,7 @@ func19(data0, data, "runId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern8.test(data0)){
-validate306.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate307.errors = [{instancePath:instancePath+"/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
@@ -26026,7 +26138,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate306.errors = [{instancePath:instancePath+"/step",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate307.errors = [{instancePath:instancePath+"/step",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -26040,7 +26152,7 @@ data["step"] = coerced1;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern190.test(data1)){
-validate306.errors = [{instancePath:instancePath+"/step",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+validate307.errors = [{instancePath:instancePath+"/step",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
@@ -26054,18 +26166,18 @@ var valid0 = true;
 }
 }
 else {
-validate306.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate307.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate306.errors = vErrors;
+validate307.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationRunStepsDecide_header = validate307;
-const schema573 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/AutomationRunStepsDecide_header"};
+export const AutomationRunStepsDecide_header = validate308;
+const schema575 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/AutomationRunStepsDecide_header"};
 
-function validate307(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate308(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationRunStepsDecide_header" */;
 let vErrors = null;
 let errors = 0;
@@ -26085,7 +26197,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate307.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate308.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -26099,12 +26211,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate307.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate308.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate307.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate308.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -26113,18 +26225,18 @@ return false;
 }
 }
 else {
-validate307.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate308.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate307.errors = vErrors;
+validate308.errors = vErrors;
 return errors === 0;
 }
 
-export const ExportsList_query = validate308;
-const schema574 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/ExportsList_query"};
+export const ExportsList_query = validate309;
+const schema576 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/ExportsList_query"};
 
-function validate308(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate309(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ExportsList_query" */;
 let vErrors = null;
 let errors = 0;
@@ -26137,7 +26249,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate308.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate309.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -26152,7 +26264,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate308.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate309.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -26166,12 +26278,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate308.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate309.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate308.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate309.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -26196,7 +26308,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate308.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate309.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -26210,12 +26322,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate308.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate309.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate308.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate309.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -26229,18 +26341,18 @@ var valid0 = true;
 }
 }
 else {
-validate308.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate309.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate308.errors = vErrors;
+validate309.errors = vErrors;
 return errors === 0;
 }
 
-export const ExportsCreate_header = validate309;
-const schema576 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/ExportsCreate_header"};
+export const ExportsCreate_header = validate310;
+const schema578 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/ExportsCreate_header"};
 
-function validate309(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate310(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ExportsCreate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -26260,7 +26372,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate309.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate310.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -26274,75 +26386,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate309.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate310.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate309.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
-validate309.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate309.errors = vErrors;
-return errors === 0;
-}
-
-export const ExportsRead_path = validate310;
-const schema577 = {"type":"object","properties":{"exportId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["exportId"],"$id":"spec://export/ExportsRead_path"};
-
-function validate310(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ExportsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.exportId === undefined) && (missing0 = "exportId")){
-validate310.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.exportId !== undefined){
-let data0 = data.exportId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate310.errors = [{instancePath:instancePath+"/exportId",schemaPath:"spec://protocol/#/$defs/JobId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["exportId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "exportId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate310.errors = [{instancePath:instancePath+"/exportId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate310.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -26359,11 +26408,11 @@ validate310.errors = vErrors;
 return errors === 0;
 }
 
-export const ExportsProblems_path = validate311;
-const schema579 = {"type":"object","properties":{"exportId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["exportId"],"$id":"spec://export/ExportsProblems_path"};
+export const ExportsRead_path = validate311;
+const schema579 = {"type":"object","properties":{"exportId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["exportId"],"$id":"spec://export/ExportsRead_path"};
 
 function validate311(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ExportsProblems_path" */;
+/*# sourceURL="spec://export/ExportsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -26422,110 +26471,57 @@ validate311.errors = vErrors;
 return errors === 0;
 }
 
-export const ExportsProblems_query = validate312;
-const schema581 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/ExportsProblems_query"};
+export const ExportsProblems_path = validate312;
+const schema581 = {"type":"object","properties":{"exportId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["exportId"],"$id":"spec://export/ExportsProblems_path"};
 
 function validate312(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ExportsProblems_query" */;
+/*# sourceURL="spec://export/ExportsProblems_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.limit === undefined){
-data.limit = 50;
-}
-let data0 = data.limit;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string" && !func2(data0, "integer")){
-validate312.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+let missing0;
+if((data.exportId === undefined) && (missing0 = "exportId")){
+validate312.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
-var valid1 = _errs2 === errors;
-if(valid1){
-const _errs3 = errors;
-if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+else {
+if(data.exportId !== undefined){
+let data0 = data.exportId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
 let dataType0 = typeof data0;
 let coerced0 = undefined;
 if(!(coerced0 !== undefined)){
-if(dataType0 === "boolean" || data0 === null
-              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
-coerced0 = +data0;
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
 }
 else {
-validate312.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate312.errors = [{instancePath:instancePath+"/exportId",schemaPath:"spec://protocol/#/$defs/JobId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 if(coerced0 !== undefined){
 data0 = coerced0;
 if(data !== undefined){
-data["limit"] = coerced0;
+data["exportId"] = coerced0;
 }
 }
 }
-if(errors === _errs3){
-if((typeof data0 == "number") && (isFinite(data0))){
-if(data0 > 200 || isNaN(data0)){
-validate312.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
-return false;
+if(typeof data0 === "string"){
+func19(data0, data, "exportId");
 }
-else {
-if(data0 < 1 || isNaN(data0)){
-validate312.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid1 = _errs3 === errors;
-}
-var valid0 = _errs1 === errors;
-if(valid0){
-if(data.cursor !== undefined){
-let data1 = data.cursor;
-const _errs5 = errors;
-const _errs6 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate312.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["cursor"] = coerced1;
-}
-}
-}
-if(errors === _errs6){
-if(typeof data1 === "string"){
-if(data1.length > 512 && func3(data1) > 512){
-validate312.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate312.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate312.errors = [{instancePath:instancePath+"/exportId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 }
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
 }
 }
 }
@@ -26538,11 +26534,11 @@ validate312.errors = vErrors;
 return errors === 0;
 }
 
-export const ImportsList_query = validate313;
-const schema583 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/ImportsList_query"};
+export const ExportsProblems_query = validate313;
+const schema583 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/ExportsProblems_query"};
 
 function validate313(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ImportsList_query" */;
+/*# sourceURL="spec://export/ExportsProblems_query" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -26654,10 +26650,126 @@ validate313.errors = vErrors;
 return errors === 0;
 }
 
-export const ImportsCreate_header = validate314;
-const schema585 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/ImportsCreate_header"};
+export const ImportsList_query = validate314;
+const schema585 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/ImportsList_query"};
 
 function validate314(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/ImportsList_query" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 50;
+}
+let data0 = data.limit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string" && !func2(data0, "integer")){
+validate314.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid1 = _errs2 === errors;
+if(valid1){
+const _errs3 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 === "boolean" || data0 === null
+              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
+coerced0 = +data0;
+}
+else {
+validate314.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["limit"] = coerced0;
+}
+}
+}
+if(errors === _errs3){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 200 || isNaN(data0)){
+validate314.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate314.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid1 = _errs3 === errors;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data1 = data.cursor;
+const _errs5 = errors;
+const _errs6 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate314.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["cursor"] = coerced1;
+}
+}
+}
+if(errors === _errs6){
+if(typeof data1 === "string"){
+if(data1.length > 512 && func3(data1) > 512){
+validate314.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate314.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+else {
+validate314.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate314.errors = vErrors;
+return errors === 0;
+}
+
+export const ImportsCreate_header = validate315;
+const schema587 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/ImportsCreate_header"};
+
+function validate315(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ImportsCreate_header" */;
 let vErrors = null;
 let errors = 0;
@@ -26677,7 +26789,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate314.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate315.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -26691,75 +26803,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate314.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate315.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate314.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
-validate314.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate314.errors = vErrors;
-return errors === 0;
-}
-
-export const ImportsRead_path = validate315;
-const schema586 = {"type":"object","properties":{"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["importId"],"$id":"spec://export/ImportsRead_path"};
-
-function validate315(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ImportsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.importId === undefined) && (missing0 = "importId")){
-validate315.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.importId !== undefined){
-let data0 = data.importId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate315.errors = [{instancePath:instancePath+"/importId",schemaPath:"spec://protocol/#/$defs/JobId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["importId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "importId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate315.errors = [{instancePath:instancePath+"/importId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate315.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -26776,11 +26825,11 @@ validate315.errors = vErrors;
 return errors === 0;
 }
 
-export const ImportsProblems_path = validate316;
-const schema588 = {"type":"object","properties":{"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["importId"],"$id":"spec://export/ImportsProblems_path"};
+export const ImportsRead_path = validate316;
+const schema588 = {"type":"object","properties":{"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["importId"],"$id":"spec://export/ImportsRead_path"};
 
 function validate316(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ImportsProblems_path" */;
+/*# sourceURL="spec://export/ImportsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -26839,110 +26888,57 @@ validate316.errors = vErrors;
 return errors === 0;
 }
 
-export const ImportsProblems_query = validate317;
-const schema590 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/ImportsProblems_query"};
+export const ImportsProblems_path = validate317;
+const schema590 = {"type":"object","properties":{"importId":{"$ref":"spec://protocol/#/$defs/JobId"}},"required":["importId"],"$id":"spec://export/ImportsProblems_path"};
 
 function validate317(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/ImportsProblems_query" */;
+/*# sourceURL="spec://export/ImportsProblems_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.limit === undefined){
-data.limit = 50;
-}
-let data0 = data.limit;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string" && !func2(data0, "integer")){
-validate317.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+let missing0;
+if((data.importId === undefined) && (missing0 = "importId")){
+validate317.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
-var valid1 = _errs2 === errors;
-if(valid1){
-const _errs3 = errors;
-if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+else {
+if(data.importId !== undefined){
+let data0 = data.importId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
 let dataType0 = typeof data0;
 let coerced0 = undefined;
 if(!(coerced0 !== undefined)){
-if(dataType0 === "boolean" || data0 === null
-              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
-coerced0 = +data0;
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
 }
 else {
-validate317.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate317.errors = [{instancePath:instancePath+"/importId",schemaPath:"spec://protocol/#/$defs/JobId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 if(coerced0 !== undefined){
 data0 = coerced0;
 if(data !== undefined){
-data["limit"] = coerced0;
+data["importId"] = coerced0;
 }
 }
 }
-if(errors === _errs3){
-if((typeof data0 == "number") && (isFinite(data0))){
-if(data0 > 200 || isNaN(data0)){
-validate317.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
-return false;
+if(typeof data0 === "string"){
+func19(data0, data, "importId");
 }
-else {
-if(data0 < 1 || isNaN(data0)){
-validate317.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid1 = _errs3 === errors;
-}
-var valid0 = _errs1 === errors;
-if(valid0){
-if(data.cursor !== undefined){
-let data1 = data.cursor;
-const _errs5 = errors;
-const _errs6 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate317.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["cursor"] = coerced1;
-}
-}
-}
-if(errors === _errs6){
-if(typeof data1 === "string"){
-if(data1.length > 512 && func3(data1) > 512){
-validate317.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate317.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate317.errors = [{instancePath:instancePath+"/importId",schemaPath:"spec://protocol/#/$defs/JobId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 }
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
 }
 }
 }
@@ -26955,11 +26951,11 @@ validate317.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubRepositories_query = validate318;
-const schema592 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"query":{"description":"Return only repositories whose `owner/name` contains this text. Case does not matter.","type":"string","maxLength":200}},"required":[],"$id":"spec://export/GithubRepositories_query"};
+export const ImportsProblems_query = validate318;
+const schema592 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/ImportsProblems_query"};
 
 function validate318(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GithubRepositories_query" */;
+/*# sourceURL="spec://export/ImportsProblems_query" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -27060,6 +27056,122 @@ var valid0 = _errs5 === errors;
 else {
 var valid0 = true;
 }
+}
+}
+else {
+validate318.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate318.errors = vErrors;
+return errors === 0;
+}
+
+export const GithubRepositories_query = validate319;
+const schema594 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"query":{"description":"Return only repositories whose `owner/name` contains this text. Case does not matter.","type":"string","maxLength":200}},"required":[],"$id":"spec://export/GithubRepositories_query"};
+
+function validate319(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/GithubRepositories_query" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 50;
+}
+let data0 = data.limit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string" && !func2(data0, "integer")){
+validate319.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid1 = _errs2 === errors;
+if(valid1){
+const _errs3 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 === "boolean" || data0 === null
+              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
+coerced0 = +data0;
+}
+else {
+validate319.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["limit"] = coerced0;
+}
+}
+}
+if(errors === _errs3){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 200 || isNaN(data0)){
+validate319.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate319.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid1 = _errs3 === errors;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data1 = data.cursor;
+const _errs5 = errors;
+const _errs6 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate319.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["cursor"] = coerced1;
+}
+}
+}
+if(errors === _errs6){
+if(typeof data1 === "string"){
+if(data1.length > 512 && func3(data1) > 512){
+validate319.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate319.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
 if(valid0){
 if(data.query !== undefined){
 let data2 = data.query;
@@ -27075,7 +27187,7 @@ else if(data2 === null){
 coerced2 = "";
 }
 else {
-validate318.errors = [{instancePath:instancePath+"/query",schemaPath:"#/properties/query/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate319.errors = [{instancePath:instancePath+"/query",schemaPath:"#/properties/query/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -27089,145 +27201,12 @@ data["query"] = coerced2;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(data2.length > 200 && func3(data2) > 200){
-validate318.errors = [{instancePath:instancePath+"/query",schemaPath:"#/properties/query/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate319.errors = [{instancePath:instancePath+"/query",schemaPath:"#/properties/query/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 }
 }
 var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-else {
-validate318.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate318.errors = vErrors;
-return errors === 0;
-}
-
-export const GithubBranches_path = validate319;
-const schema594 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"}},"required":["owner","repository"],"$id":"spec://export/GithubBranches_path"};
-const schema595 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
-const schema596 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
-const pattern196 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$", "");
-
-function validate319(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GithubBranches_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if(((data.owner === undefined) && (missing0 = "owner")) || ((data.repository === undefined) && (missing0 = "repository"))){
-validate319.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.owner !== undefined){
-let data0 = data.owner;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate319.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["owner"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern76.test(data0)){
-validate319.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 100 && func3(data0) > 100){
-validate319.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate319.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.repository !== undefined){
-let data1 = data.repository;
-const _errs4 = errors;
-const _errs5 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate319.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["repository"] = coerced1;
-}
-}
-}
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(!pattern196.test(data1)){
-validate319.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
-return false;
-}
-else {
-if(data1.length > 100 && func3(data1) > 100){
-validate319.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate319.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
@@ -27244,134 +27223,21 @@ validate319.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubBranches_query = validate320;
-const schema597 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/GithubBranches_query"};
+export const GithubBranches_path = validate320;
+const schema596 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"}},"required":["owner","repository"],"$id":"spec://export/GithubBranches_path"};
+const schema597 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema598 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
+const pattern196 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$", "");
 
 function validate320(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GithubBranches_query" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.limit === undefined){
-data.limit = 50;
-}
-let data0 = data.limit;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string" && !func2(data0, "integer")){
-validate320.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
-return false;
-}
-var valid1 = _errs2 === errors;
-if(valid1){
-const _errs3 = errors;
-if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 === "boolean" || data0 === null
-              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
-coerced0 = +data0;
-}
-else {
-validate320.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["limit"] = coerced0;
-}
-}
-}
-if(errors === _errs3){
-if((typeof data0 == "number") && (isFinite(data0))){
-if(data0 > 200 || isNaN(data0)){
-validate320.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
-return false;
-}
-else {
-if(data0 < 1 || isNaN(data0)){
-validate320.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid1 = _errs3 === errors;
-}
-var valid0 = _errs1 === errors;
-if(valid0){
-if(data.cursor !== undefined){
-let data1 = data.cursor;
-const _errs5 = errors;
-const _errs6 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate320.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["cursor"] = coerced1;
-}
-}
-}
-if(errors === _errs6){
-if(typeof data1 === "string"){
-if(data1.length > 512 && func3(data1) > 512){
-validate320.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate320.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-else {
-validate320.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate320.errors = vErrors;
-return errors === 0;
-}
-
-export const GithubIssues_path = validate321;
-const schema599 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"}},"required":["owner","repository"],"$id":"spec://export/GithubIssues_path"};
-
-function validate321(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GithubIssues_path" */;
+/*# sourceURL="spec://export/GithubBranches_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.owner === undefined) && (missing0 = "owner")) || ((data.repository === undefined) && (missing0 = "repository"))){
-validate321.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate320.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -27390,7 +27256,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate321.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate320.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -27404,17 +27270,17 @@ data["owner"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern76.test(data0)){
-validate321.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+validate320.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func3(data0) > 100){
-validate321.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate320.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate321.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate320.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -27442,7 +27308,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate321.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate320.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -27456,17 +27322,17 @@ data["repository"] = coerced1;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern196.test(data1)){
-validate321.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
+validate320.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 100 && func3(data1) > 100){
-validate321.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate320.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate321.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate320.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -27482,19 +27348,19 @@ var valid0 = true;
 }
 }
 else {
-validate321.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate320.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate321.errors = vErrors;
+validate320.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubIssues_query = validate322;
-const schema602 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"state":{"description":"Return only issues in this state.","type":"string","enum":["open","closed","all"],"default":"open"}},"required":[],"$id":"spec://export/GithubIssues_query"};
+export const GithubBranches_query = validate321;
+const schema599 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/GithubBranches_query"};
 
-function validate322(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GithubIssues_query" */;
+function validate321(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/GithubBranches_query" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -27502,14 +27368,11 @@ if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.limit === undefined){
 data.limit = 50;
 }
-if(data.state === undefined){
-data.state = "open";
-}
 let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate322.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate321.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -27524,7 +27387,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate322.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate321.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -27538,12 +27401,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate322.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate321.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate322.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate321.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -27568,7 +27431,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate322.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate321.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -27582,12 +27445,261 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate322.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate321.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate322.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate321.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+else {
+validate321.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate321.errors = vErrors;
+return errors === 0;
+}
+
+export const GithubIssues_path = validate322;
+const schema601 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"}},"required":["owner","repository"],"$id":"spec://export/GithubIssues_path"};
+
+function validate322(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/GithubIssues_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.owner === undefined) && (missing0 = "owner")) || ((data.repository === undefined) && (missing0 = "repository"))){
+validate322.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.owner !== undefined){
+let data0 = data.owner;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate322.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["owner"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern76.test(data0)){
+validate322.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 100 && func3(data0) > 100){
+validate322.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate322.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.repository !== undefined){
+let data1 = data.repository;
+const _errs4 = errors;
+const _errs5 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate322.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["repository"] = coerced1;
+}
+}
+}
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern196.test(data1)){
+validate322.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
+return false;
+}
+else {
+if(data1.length > 100 && func3(data1) > 100){
+validate322.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate322.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate322.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate322.errors = vErrors;
+return errors === 0;
+}
+
+export const GithubIssues_query = validate323;
+const schema604 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"state":{"description":"Return only issues in this state.","type":"string","enum":["open","closed","all"],"default":"open"}},"required":[],"$id":"spec://export/GithubIssues_query"};
+
+function validate323(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/GithubIssues_query" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 50;
+}
+if(data.state === undefined){
+data.state = "open";
+}
+let data0 = data.limit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string" && !func2(data0, "integer")){
+validate323.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid1 = _errs2 === errors;
+if(valid1){
+const _errs3 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 === "boolean" || data0 === null
+              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
+coerced0 = +data0;
+}
+else {
+validate323.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["limit"] = coerced0;
+}
+}
+}
+if(errors === _errs3){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 200 || isNaN(data0)){
+validate323.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate323.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid1 = _errs3 === errors;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data1 = data.cursor;
+const _errs5 = errors;
+const _errs6 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate323.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["cursor"] = coerced1;
+}
+}
+}
+if(errors === _errs6){
+if(typeof data1 === "string"){
+if(data1.length > 512 && func3(data1) > 512){
+validate323.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate323.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -27612,7 +27724,7 @@ else if(data2 === null){
 coerced2 = "";
 }
 else {
-validate322.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate323.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -27624,7 +27736,7 @@ data["state"] = coerced2;
 }
 }
 if(!(((data2 === "open") || (data2 === "closed")) || (data2 === "all"))){
-validate322.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema602.properties.state.enum},message:"must be equal to one of the allowed values"}];
+validate323.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema604.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs8 === errors;
@@ -27632,18 +27744,18 @@ var valid0 = _errs8 === errors;
 }
 }
 else {
-validate322.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate323.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate322.errors = vErrors;
+validate323.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubCreateIssue_path = validate323;
-const schema604 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"}},"required":["owner","repository"],"$id":"spec://export/GithubCreateIssue_path"};
+export const GithubCreateIssue_path = validate324;
+const schema606 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"}},"required":["owner","repository"],"$id":"spec://export/GithubCreateIssue_path"};
 
-function validate323(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate324(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubCreateIssue_path" */;
 let vErrors = null;
 let errors = 0;
@@ -27651,7 +27763,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.owner === undefined) && (missing0 = "owner")) || ((data.repository === undefined) && (missing0 = "repository"))){
-validate323.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate324.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -27670,7 +27782,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate323.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate324.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -27684,17 +27796,17 @@ data["owner"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern76.test(data0)){
-validate323.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+validate324.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func3(data0) > 100){
-validate323.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate324.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate323.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate324.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -27722,7 +27834,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate323.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate324.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -27736,17 +27848,17 @@ data["repository"] = coerced1;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern196.test(data1)){
-validate323.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
+validate324.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 100 && func3(data1) > 100){
-validate323.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate324.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate323.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate324.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -27762,18 +27874,18 @@ var valid0 = true;
 }
 }
 else {
-validate323.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate324.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate323.errors = vErrors;
+validate324.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubCreateIssue_header = validate324;
-const schema607 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/GithubCreateIssue_header"};
+export const GithubCreateIssue_header = validate325;
+const schema609 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/GithubCreateIssue_header"};
 
-function validate324(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate325(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubCreateIssue_header" */;
 let vErrors = null;
 let errors = 0;
@@ -27793,7 +27905,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate324.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate325.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -27807,194 +27919,14 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate324.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate325.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate324.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate325.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
-}
-}
-}
-}
-}
-else {
-validate324.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate324.errors = vErrors;
-return errors === 0;
-}
-
-export const GithubIssue_path = validate325;
-const schema608 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"allOf":[{"x-numeral":"integer"},{"$ref":"spec://protocol/#/$defs/GithubNumber"}]}},"required":["owner","repository","number"],"$id":"spec://export/GithubIssue_path"};
-const schema611 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
-
-function validate325(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GithubIssue_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((((data.owner === undefined) && (missing0 = "owner")) || ((data.repository === undefined) && (missing0 = "repository"))) || ((data.number === undefined) && (missing0 = "number"))){
-validate325.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.owner !== undefined){
-let data0 = data.owner;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate325.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["owner"] = coerced0;
-}
-}
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern76.test(data0)){
-validate325.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 100 && func3(data0) > 100){
-validate325.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate325.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.repository !== undefined){
-let data1 = data.repository;
-const _errs4 = errors;
-const _errs5 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate325.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["repository"] = coerced1;
-}
-}
-}
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(!pattern196.test(data1)){
-validate325.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
-return false;
-}
-else {
-if(data1.length > 100 && func3(data1) > 100){
-validate325.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate325.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.number !== undefined){
-let data2 = data.number;
-const _errs7 = errors;
-const _errs8 = errors;
-if(typeof data2 === "string" && !func2(data2, "integer")){
-validate325.errors = [{instancePath:instancePath+"/number",schemaPath:"#/properties/number/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
-return false;
-}
-var valid3 = _errs8 === errors;
-if(valid3){
-const _errs9 = errors;
-const _errs10 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-let dataType2 = typeof data2;
-let coerced2 = undefined;
-if(!(coerced2 !== undefined)){
-if(dataType2 === "boolean" || data2 === null
-              || (dataType2 === "string" && data2 && data2 == +data2 && !(data2 % 1))){
-coerced2 = +data2;
-}
-else {
-validate325.errors = [{instancePath:instancePath+"/number",schemaPath:"spec://protocol/#/$defs/GithubNumber/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-}
-if(coerced2 !== undefined){
-data2 = coerced2;
-if(data !== undefined){
-data["number"] = coerced2;
-}
-}
-}
-if(errors === _errs10){
-if((typeof data2 == "number") && (isFinite(data2))){
-if(data2 < 1 || isNaN(data2)){
-validate325.errors = [{instancePath:instancePath+"/number",schemaPath:"spec://protocol/#/$defs/GithubNumber/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-var valid3 = _errs9 === errors;
-}
-var valid0 = _errs7 === errors;
-}
-else {
-var valid0 = true;
 }
 }
 }
@@ -28009,11 +27941,12 @@ validate325.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubComments_path = validate326;
-const schema612 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"allOf":[{"x-numeral":"integer"},{"$ref":"spec://protocol/#/$defs/GithubNumber"}]}},"required":["owner","repository","number"],"$id":"spec://export/GithubComments_path"};
+export const GithubIssue_path = validate326;
+const schema610 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"allOf":[{"x-numeral":"integer"},{"$ref":"spec://protocol/#/$defs/GithubNumber"}]}},"required":["owner","repository","number"],"$id":"spec://export/GithubIssue_path"};
+const schema613 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
 
 function validate326(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GithubComments_path" */;
+/*# sourceURL="spec://export/GithubIssue_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -28188,134 +28121,18 @@ validate326.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubComments_query = validate327;
-const schema616 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/GithubComments_query"};
+export const GithubComments_path = validate327;
+const schema614 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"allOf":[{"x-numeral":"integer"},{"$ref":"spec://protocol/#/$defs/GithubNumber"}]}},"required":["owner","repository","number"],"$id":"spec://export/GithubComments_path"};
 
 function validate327(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GithubComments_query" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.limit === undefined){
-data.limit = 50;
-}
-let data0 = data.limit;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string" && !func2(data0, "integer")){
-validate327.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
-return false;
-}
-var valid1 = _errs2 === errors;
-if(valid1){
-const _errs3 = errors;
-if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 === "boolean" || data0 === null
-              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
-coerced0 = +data0;
-}
-else {
-validate327.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["limit"] = coerced0;
-}
-}
-}
-if(errors === _errs3){
-if((typeof data0 == "number") && (isFinite(data0))){
-if(data0 > 200 || isNaN(data0)){
-validate327.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
-return false;
-}
-else {
-if(data0 < 1 || isNaN(data0)){
-validate327.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid1 = _errs3 === errors;
-}
-var valid0 = _errs1 === errors;
-if(valid0){
-if(data.cursor !== undefined){
-let data1 = data.cursor;
-const _errs5 = errors;
-const _errs6 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate327.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["cursor"] = coerced1;
-}
-}
-}
-if(errors === _errs6){
-if(typeof data1 === "string"){
-if(data1.length > 512 && func3(data1) > 512){
-validate327.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate327.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-else {
-validate327.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate327.errors = vErrors;
-return errors === 0;
-}
-
-export const GithubComment_path = validate328;
-const schema618 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"allOf":[{"x-numeral":"integer"},{"$ref":"spec://protocol/#/$defs/GithubNumber"}]}},"required":["owner","repository","number"],"$id":"spec://export/GithubComment_path"};
-
-function validate328(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GithubComment_path" */;
+/*# sourceURL="spec://export/GithubComments_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.owner === undefined) && (missing0 = "owner")) || ((data.repository === undefined) && (missing0 = "repository"))) || ((data.number === undefined) && (missing0 = "number"))){
-validate328.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate327.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -28334,7 +28151,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate328.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate327.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -28348,17 +28165,17 @@ data["owner"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern76.test(data0)){
-validate328.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+validate327.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func3(data0) > 100){
-validate328.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate327.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate328.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate327.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -28386,7 +28203,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate328.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate327.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -28400,17 +28217,17 @@ data["repository"] = coerced1;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern196.test(data1)){
-validate328.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
+validate327.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 100 && func3(data1) > 100){
-validate328.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate327.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate328.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate327.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -28428,7 +28245,7 @@ let data2 = data.number;
 const _errs7 = errors;
 const _errs8 = errors;
 if(typeof data2 === "string" && !func2(data2, "integer")){
-validate328.errors = [{instancePath:instancePath+"/number",schemaPath:"#/properties/number/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate327.errors = [{instancePath:instancePath+"/number",schemaPath:"#/properties/number/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid3 = _errs8 === errors;
@@ -28444,7 +28261,7 @@ if(dataType2 === "boolean" || data2 === null
 coerced2 = +data2;
 }
 else {
-validate328.errors = [{instancePath:instancePath+"/number",schemaPath:"spec://protocol/#/$defs/GithubNumber/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate327.errors = [{instancePath:instancePath+"/number",schemaPath:"spec://protocol/#/$defs/GithubNumber/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -28458,7 +28275,7 @@ data["number"] = coerced2;
 if(errors === _errs10){
 if((typeof data2 == "number") && (isFinite(data2))){
 if(data2 < 1 || isNaN(data2)){
-validate328.errors = [{instancePath:instancePath+"/number",schemaPath:"spec://protocol/#/$defs/GithubNumber/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate327.errors = [{instancePath:instancePath+"/number",schemaPath:"spec://protocol/#/$defs/GithubNumber/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -28475,6 +28292,122 @@ var valid0 = true;
 }
 }
 else {
+validate327.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate327.errors = vErrors;
+return errors === 0;
+}
+
+export const GithubComments_query = validate328;
+const schema618 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"}},"required":[],"$id":"spec://export/GithubComments_query"};
+
+function validate328(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/GithubComments_query" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 50;
+}
+let data0 = data.limit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string" && !func2(data0, "integer")){
+validate328.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid1 = _errs2 === errors;
+if(valid1){
+const _errs3 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 === "boolean" || data0 === null
+              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
+coerced0 = +data0;
+}
+else {
+validate328.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["limit"] = coerced0;
+}
+}
+}
+if(errors === _errs3){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 200 || isNaN(data0)){
+validate328.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate328.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid1 = _errs3 === errors;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data1 = data.cursor;
+const _errs5 = errors;
+const _errs6 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate328.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["cursor"] = coerced1;
+}
+}
+}
+if(errors === _errs6){
+if(typeof data1 === "string"){
+if(data1.length > 512 && func3(data1) > 512){
+validate328.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate328.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+else {
 validate328.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -28483,10 +28416,189 @@ validate328.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubComment_header = validate329;
-const schema622 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/GithubComment_header"};
+export const GithubComment_path = validate329;
+const schema620 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"allOf":[{"x-numeral":"integer"},{"$ref":"spec://protocol/#/$defs/GithubNumber"}]}},"required":["owner","repository","number"],"$id":"spec://export/GithubComment_path"};
 
 function validate329(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/GithubComment_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((((data.owner === undefined) && (missing0 = "owner")) || ((data.repository === undefined) && (missing0 = "repository"))) || ((data.number === undefined) && (missing0 = "number"))){
+validate329.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.owner !== undefined){
+let data0 = data.owner;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate329.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["owner"] = coerced0;
+}
+}
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern76.test(data0)){
+validate329.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 100 && func3(data0) > 100){
+validate329.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate329.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.repository !== undefined){
+let data1 = data.repository;
+const _errs4 = errors;
+const _errs5 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate329.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["repository"] = coerced1;
+}
+}
+}
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern196.test(data1)){
+validate329.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
+return false;
+}
+else {
+if(data1.length > 100 && func3(data1) > 100){
+validate329.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate329.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.number !== undefined){
+let data2 = data.number;
+const _errs7 = errors;
+const _errs8 = errors;
+if(typeof data2 === "string" && !func2(data2, "integer")){
+validate329.errors = [{instancePath:instancePath+"/number",schemaPath:"#/properties/number/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid3 = _errs8 === errors;
+if(valid3){
+const _errs9 = errors;
+const _errs10 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+let dataType2 = typeof data2;
+let coerced2 = undefined;
+if(!(coerced2 !== undefined)){
+if(dataType2 === "boolean" || data2 === null
+              || (dataType2 === "string" && data2 && data2 == +data2 && !(data2 % 1))){
+coerced2 = +data2;
+}
+else {
+validate329.errors = [{instancePath:instancePath+"/number",schemaPath:"spec://protocol/#/$defs/GithubNumber/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced2 !== undefined){
+data2 = coerced2;
+if(data !== undefined){
+data["number"] = coerced2;
+}
+}
+}
+if(errors === _errs10){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 < 1 || isNaN(data2)){
+validate329.errors = [{instancePath:instancePath+"/number",schemaPath:"spec://protocol/#/$defs/GithubNumber/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+var valid3 = _errs9 === errors;
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate329.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate329.errors = vErrors;
+return errors === 0;
+}
+
+export const GithubComment_header = validate330;
+const schema624 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/GithubComment_header"};
+
+function validate330(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubComment_header" */;
 let vErrors = null;
 let errors = 0;
@@ -28506,7 +28618,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate329.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate330.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -28520,12 +28632,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate329.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate330.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate329.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate330.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -28534,18 +28646,18 @@ return false;
 }
 }
 else {
-validate329.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate330.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate329.errors = vErrors;
+validate330.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubPullRequests_path = validate330;
-const schema623 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"}},"required":["owner","repository"],"$id":"spec://export/GithubPullRequests_path"};
+export const GithubPullRequests_path = validate331;
+const schema625 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"}},"required":["owner","repository"],"$id":"spec://export/GithubPullRequests_path"};
 
-function validate330(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate331(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubPullRequests_path" */;
 let vErrors = null;
 let errors = 0;
@@ -28553,7 +28665,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.owner === undefined) && (missing0 = "owner")) || ((data.repository === undefined) && (missing0 = "repository"))){
-validate330.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate331.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -28572,7 +28684,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate330.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate331.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -28586,17 +28698,17 @@ data["owner"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern76.test(data0)){
-validate330.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+validate331.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func3(data0) > 100){
-validate330.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate331.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate330.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate331.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -28624,7 +28736,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate330.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate331.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -28638,17 +28750,17 @@ data["repository"] = coerced1;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern196.test(data1)){
-validate330.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
+validate331.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 100 && func3(data1) > 100){
-validate330.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate331.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate330.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate331.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -28664,18 +28776,18 @@ var valid0 = true;
 }
 }
 else {
-validate330.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate331.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate330.errors = vErrors;
+validate331.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubPullRequests_query = validate331;
-const schema626 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"state":{"description":"Return only pull requests in this state.","type":"string","enum":["open","closed","all"],"default":"open"}},"required":[],"$id":"spec://export/GithubPullRequests_query"};
+export const GithubPullRequests_query = validate332;
+const schema628 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"description":"Maximum number of items to return. A page can contain fewer, even if more pages follow.","type":"integer","minimum":1,"maximum":200}]},"cursor":{"description":"The `nextCursor` of the previous page. Omit it to get the first page.","$ref":"spec://protocol/#/$defs/Cursor"},"state":{"description":"Return only pull requests in this state.","type":"string","enum":["open","closed","all"],"default":"open"}},"required":[],"$id":"spec://export/GithubPullRequests_query"};
 
-function validate331(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate332(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubPullRequests_query" */;
 let vErrors = null;
 let errors = 0;
@@ -28691,7 +28803,7 @@ let data0 = data.limit;
 const _errs1 = errors;
 const _errs2 = errors;
 if(typeof data0 === "string" && !func2(data0, "integer")){
-validate331.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+validate332.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -28706,7 +28818,7 @@ if(dataType0 === "boolean" || data0 === null
 coerced0 = +data0;
 }
 else {
-validate331.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate332.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 }
@@ -28720,12 +28832,12 @@ data["limit"] = coerced0;
 if(errors === _errs3){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 200 || isNaN(data0)){
-validate331.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+validate332.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
 return false;
 }
 else {
 if(data0 < 1 || isNaN(data0)){
-validate331.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate332.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -28750,7 +28862,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate331.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate332.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -28764,12 +28876,12 @@ data["cursor"] = coerced1;
 if(errors === _errs6){
 if(typeof data1 === "string"){
 if(data1.length > 512 && func3(data1) > 512){
-validate331.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+validate332.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate331.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate332.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -28794,7 +28906,7 @@ else if(data2 === null){
 coerced2 = "";
 }
 else {
-validate331.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate332.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -28806,7 +28918,7 @@ data["state"] = coerced2;
 }
 }
 if(!(((data2 === "open") || (data2 === "closed")) || (data2 === "all"))){
-validate331.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema626.properties.state.enum},message:"must be equal to one of the allowed values"}];
+validate332.errors = [{instancePath:instancePath+"/state",schemaPath:"#/properties/state/enum",keyword:"enum",params:{allowedValues: schema628.properties.state.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs8 === errors;
@@ -28814,18 +28926,18 @@ var valid0 = _errs8 === errors;
 }
 }
 else {
-validate331.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate332.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate331.errors = vErrors;
+validate332.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubCreatePullRequest_path = validate332;
-const schema628 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"}},"required":["owner","repository"],"$id":"spec://export/GithubCreatePullRequest_path"};
+export const GithubCreatePullRequest_path = validate333;
+const schema630 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"}},"required":["owner","repository"],"$id":"spec://export/GithubCreatePullRequest_path"};
 
-function validate332(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate333(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubCreatePullRequest_path" */;
 let vErrors = null;
 let errors = 0;
@@ -28833,7 +28945,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.owner === undefined) && (missing0 = "owner")) || ((data.repository === undefined) && (missing0 = "repository"))){
-validate332.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate333.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -28852,7 +28964,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate332.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate333.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -28866,17 +28978,17 @@ data["owner"] = coerced0;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern76.test(data0)){
-validate332.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+validate333.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func3(data0) > 100){
-validate332.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate333.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate332.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate333.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -28904,7 +29016,7 @@ else if(data1 === null){
 coerced1 = "";
 }
 else {
-validate332.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate333.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -28918,17 +29030,17 @@ data["repository"] = coerced1;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern196.test(data1)){
-validate332.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
+validate333.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 100 && func3(data1) > 100){
-validate332.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate333.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate332.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate333.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -28944,18 +29056,18 @@ var valid0 = true;
 }
 }
 else {
-validate332.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate333.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate332.errors = vErrors;
+validate333.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubCreatePullRequest_header = validate333;
-const schema631 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/GithubCreatePullRequest_header"};
+export const GithubCreatePullRequest_header = validate334;
+const schema633 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/GithubCreatePullRequest_header"};
 
-function validate333(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate334(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubCreatePullRequest_header" */;
 let vErrors = null;
 let errors = 0;
@@ -28975,7 +29087,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate333.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate334.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -28989,75 +29101,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate333.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate334.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate333.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-}
-}
-else {
-validate333.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate333.errors = vErrors;
-return errors === 0;
-}
-
-export const CheckoutsRead_path = validate334;
-const schema632 = {"type":"object","properties":{"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["sessionId"],"$id":"spec://export/CheckoutsRead_path"};
-
-function validate334(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/CheckoutsRead_path" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.sessionId === undefined) && (missing0 = "sessionId")){
-validate334.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.sessionId !== undefined){
-let data0 = data.sessionId;
-const _errs2 = errors;
-if(typeof data0 !== "string"){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 == "number" || dataType0 == "boolean"){
-coerced0 = "" + data0;
-}
-else if(data0 === null){
-coerced0 = "";
-}
-else {
-validate334.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["sessionId"] = coerced0;
-}
-}
-}
-if(typeof data0 === "string"){
-func19(data0, data, "sessionId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern8.test(data0)){
-validate334.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate334.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -29074,11 +29123,11 @@ validate334.errors = vErrors;
 return errors === 0;
 }
 
-export const CheckoutsCreatePullRequest_path = validate335;
-const schema634 = {"type":"object","properties":{"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["sessionId"],"$id":"spec://export/CheckoutsCreatePullRequest_path"};
+export const CheckoutsRead_path = validate335;
+const schema634 = {"type":"object","properties":{"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["sessionId"],"$id":"spec://export/CheckoutsRead_path"};
 
 function validate335(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/CheckoutsCreatePullRequest_path" */;
+/*# sourceURL="spec://export/CheckoutsRead_path" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -29137,10 +29186,73 @@ validate335.errors = vErrors;
 return errors === 0;
 }
 
-export const CheckoutsCreatePullRequest_header = validate336;
-const schema636 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/CheckoutsCreatePullRequest_header"};
+export const CheckoutsCreatePullRequest_path = validate336;
+const schema636 = {"type":"object","properties":{"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["sessionId"],"$id":"spec://export/CheckoutsCreatePullRequest_path"};
 
 function validate336(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/CheckoutsCreatePullRequest_path" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.sessionId === undefined) && (missing0 = "sessionId")){
+validate336.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+let data0 = data.sessionId;
+const _errs2 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate336.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["sessionId"] = coerced0;
+}
+}
+}
+if(typeof data0 === "string"){
+func19(data0, data, "sessionId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern8.test(data0)){
+validate336.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+}
+}
+}
+else {
+validate336.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate336.errors = vErrors;
+return errors === 0;
+}
+
+export const CheckoutsCreatePullRequest_header = validate337;
+const schema638 = {"type":"object","properties":{"idempotency-key":{"description":"Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.","type":"string","minLength":1,"maxLength":255}},"required":[],"$id":"spec://export/CheckoutsCreatePullRequest_header"};
+
+function validate337(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CheckoutsCreatePullRequest_header" */;
 let vErrors = null;
 let errors = 0;
@@ -29160,7 +29272,7 @@ else if(data0 === null){
 coerced0 = "";
 }
 else {
-validate336.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate337.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -29174,12 +29286,12 @@ data["idempotency-key"] = coerced0;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func3(data0) > 255){
-validate336.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate337.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate336.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate337.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
@@ -29188,10 +29300,10 @@ return false;
 }
 }
 else {
-validate336.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate337.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate336.errors = vErrors;
+validate337.errors = vErrors;
 return errors === 0;
 }

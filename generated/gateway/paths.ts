@@ -87,6 +87,7 @@ export const PATHS = {
   "Me.readDevice": "/api/v1/me/devices/{deviceId}",
   "Me.writeDevice": "/api/v1/me/devices/{deviceId}",
   "Me.deleteDevice": "/api/v1/me/devices/{deviceId}",
+  "Users.readName": "/api/v1/users/name",
   "Notifications.read": "/api/v1/me/notifications",
   "Notifications.replace": "/api/v1/me/notifications",
   "Notifications.channels": "/api/v1/me/notifications/channels",

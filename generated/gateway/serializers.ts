@@ -328,6 +328,7 @@ import type {
   UsageItem,
   UsagePage,
   UsageUpdated,
+  UserName,
   Webhook,
   WebhookAttempt,
   WebhookCondition,
@@ -806,6 +807,12 @@ export function serializeDevice(value: Device): string {
   if (value.platform !== undefined) json += ",\"platform\":" + JSON.stringify(value.platform);
   if (value.pushToken !== undefined) json += ",\"pushToken\":" + JSON.stringify(value.pushToken);
   if (value.capabilities !== undefined) json += ",\"capabilities\":" + (JSON.stringify(value.capabilities) ?? "null");
+  return json + "}";
+}
+
+export function serializeUserName(value: UserName): string {
+  let json = "{\"userId\":" + JSON.stringify(value.userId);
+  if (value.name !== undefined) json += ",\"name\":" + JSON.stringify(value.name);
   return json + "}";
 }
 

@@ -7702,6 +7702,16 @@ export interface UsageUpdated {
 /** User ID: the claim `sub` of the access token. */
 export type UserId = string;
 
+/** The name under which a user is shown. */
+export interface UserName {
+  userId: UserId;
+  /**
+   * Name of the user's account at the gateway, up to 200 characters, or else their email address. Callers without `member:read` get only the part of another
+   * user's address before the `@`. Absent if neither is known, or if the user has never been a member of the tenant.
+   */
+  name?: string;
+}
+
 /** UUID in its text form with hyphens. */
 export type Uuid = string;
 

@@ -155,6 +155,10 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     ],
   },
   {
+    reason: "Sorts the rows whose random IDs have a prefix. Four characters select one of 65,536.",
+    statements: ["server/sessions/session-store.ts: WHERE 1 AND id >= ? AND id < ?"],
+  },
+  {
     reason: "Reads rows of which only a limited number, or those of a limited time, are kept.",
     statements: [
       "packages/rooms/src/folder.ts: AND ts > ?",

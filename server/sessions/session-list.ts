@@ -11,7 +11,7 @@ import type { SessionRuntime } from "./session-runtime.ts";
 import { listSessions } from "./session-store.ts";
 
 /** Filter and pagination parameters of a list of sessions. */
-export type SessionFilter = Omit<ListSessionsReceived, "type" | "ref">;
+export type SessionFilter = Omit<ListSessionsReceived, "type" | "ref"> & { readonly idPrefix?: string | undefined };
 
 /** Cursor: the last session of the previous page. */
 type Position = [updatedAt: number, id: string];
@@ -31,11 +31,11 @@ export class SessionList {
   /** Returns a page of a tenant's sessions, most recently updated first. */
   async page(
     tenantId: string,
-    { includeArchived, projectId, cwd, query, limit, cursor }: SessionFilter,
+    { includeArchived, projectId, cwd, query, idPrefix, limit, cursor }: SessionFilter,
   ): Promise<{ sessions: Session[]; nextCursor: string | null }> {
     await this.#storage.applyWal({ tenantId });
     const after = cursor === undefined ? undefined : decodeCursor<Position>(cursor, ["number", "string"]);
-    const filter = { includeArchived, cwd, search: query ?? "", after, limit: limit + 1 };
+    const filter = { includeArchived, cwd, idPrefix, search: query ?? "", after, limit: limit + 1 };
     // Rows of earlier versions have the project's ID in upper case if the client sent it so.
     const spellings = [...new Set([projectId, projectId?.toUpperCase()])];
     const rows = (await Promise.all(spellings.map((projectId) => listSessions(this.#storage, tenantId, { ...filter, projectId }))))

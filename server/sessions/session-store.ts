@@ -83,6 +83,7 @@ export interface SessionQuery {
   readonly includeArchived: boolean;
   readonly projectId: string | undefined;
   readonly cwd: string | undefined;
+  readonly idPrefix?: string | undefined;
   /** Words that the name contains. */
   readonly search: string;
   /** The last session of the previous page. */
@@ -94,7 +95,7 @@ export interface SessionQuery {
 export async function listSessions(
   storage: Reader,
   tenantId: string,
-  { includeArchived, projectId, cwd, search, after, limit }: SessionQuery,
+  { includeArchived, projectId, cwd, idPrefix, search, after, limit }: SessionQuery,
 ): Promise<SessionRecord[]> {
   const conditions = includeArchived ? ["1"] : ["archived = 0"];
   const params: SqlValue[] = [];
@@ -106,6 +107,11 @@ export async function listSessions(
     // Sessions without a folder are presented as sessions of the root folder.
     conditions.push(cwd === "/" ? "(cwd IS NULL OR cwd = ?)" : "cwd = ?");
     params.push(cwd);
+  }
+  if (idPrefix !== undefined) {
+    // The tilde sorts after all characters of IDs.
+    conditions.push("id >= ? AND id < ?");
+    params.push(idPrefix.toLowerCase(), `${idPrefix.toLowerCase()}~`);
   }
   const words = foldText(search).trim();
   if (words !== "") {

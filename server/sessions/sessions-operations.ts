@@ -33,9 +33,9 @@ export class SessionsOperations implements rest.SessionsOperations<SessionCall> 
     this.#options = options;
   }
 
-  async list({ limit, cursor, includeArchived, projectId, query }: rest.SessionsListInput, call: SessionCall) {
+  async list({ limit, cursor, includeArchived, projectId, query, idPrefix }: rest.SessionsListInput, call: SessionCall) {
     const message = { type: "list_sessions", limit, includeArchived, ...omitUndefined({ cursor, projectId, query }) } as const;
-    const { sessions, nextCursor } = await this.#options.sessions.listSessions(message, call);
+    const { sessions, nextCursor } = await this.#options.sessions.listSessions({ ...message, idPrefix }, call);
     return { status: 200, body: { items: sessions, nextCursor } } as const;
   }
 

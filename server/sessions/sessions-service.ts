@@ -43,7 +43,7 @@ import type { SessionLog } from "./log/session-log.ts";
 import type { McpServers } from "./mcp/mcp-servers.ts";
 import type { SessionCall } from "./session-call.ts";
 import type { SessionDirectory } from "./session-directory.ts";
-import { committedSession, type SessionList } from "./session-list.ts";
+import { committedSession, type SessionFilter, type SessionList } from "./session-list.ts";
 import { sessionNotFound } from "./session-not-found.ts";
 import { applyChange, type NewSession, type SessionChange, type SessionRecord, toSession } from "./session-record.ts";
 import { chosenRepository, type SessionDefaults, type SessionRepositories } from "./session-repositories.ts";
@@ -96,7 +96,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     this.#options = options;
   }
 
-  listSessions(message: ListSessionsReceived, call: SessionCall) {
+  listSessions(message: ListSessionsReceived & Pick<SessionFilter, "idPrefix">, call: SessionCall) {
     return this.#options.list.page(call.membership.tenantId, message);
   }
 

@@ -191,6 +191,9 @@ interface Sessions {
 
     /** Return only sessions whose name contains each word of this text. Case and accents do not matter. */
     @query @maxLength(200) query?: string,
+
+    /** Return only sessions whose ID begins with this text, in any case. */
+    @query @minLength(1) @maxLength(36) idPrefix?: string,
   ): SessionPage | Problem;
 
   /** Creates a session. Its agent starts with the first turn. Fails with `AGENT_NOT_FOUND` if the agent type is unknown. */

@@ -1,11 +1,13 @@
 import { SETTING_OPTIONS } from "../agent-settings.ts";
 import { GATEWAY_OPTIONS, HELP_OPTION, type Options } from "../arguments.ts";
 import { command } from "../command.ts";
+import { CONTINUE_OPTION } from "../session-reference.ts";
 import { MCP_CONFIG_OPTION, REPOSITORY_OPTION, SOURCE_OPTIONS } from "../shared-options.ts";
 
 export const CHAT_OPTIONS = {
   ...GATEWAY_OPTIONS,
   session: { type: "string", value: "ID", about: "join this session and show its history (default: create a session)" },
+  ...CONTINUE_OPTION,
   agent: {
     type: "string",
     value: "TYPE",

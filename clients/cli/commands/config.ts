@@ -1,8 +1,9 @@
-import type { ConfigClient, ConfigItem, ConfigSubscription } from "#sdk";
+import type { ConfigClient, ConfigItem, ConfigSubscription, RestClient } from "#sdk";
 import { type Options, UsageError } from "../arguments.ts";
 import { CommandError, command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";
 import { columns, printable, printEach } from "../output.ts";
+import { findSession } from "../session-reference.ts";
 import { COMMON } from "../shared-options.ts";
 
 /** Owner of configuration entries, as named in calls. */
@@ -28,8 +29,8 @@ export const COMMANDS = [
     example: "diminuendo config get theme",
     arguments: [{ name: "KEY", isOptional: true }],
     options: { ...SCOPE_OPTIONS, ...COMMON },
-    async run({ args: [key], options, withConfig }) {
-      const target = targetOf(options);
+    async run({ args: [key], options, rest, withConfig }) {
+      const target = await targetOf(rest, options);
       return withConfig(async (config) => {
         if (key === "") {
           const { items } = await config.list(target);
@@ -55,8 +56,8 @@ export const COMMANDS = [
       ...SCOPE_OPTIONS,
       ...COMMON,
     },
-    async run({ args: [key, text], options, withConfig }) {
-      const target = { ...targetOf(options), key };
+    async run({ args: [key, text], options, rest, withConfig }) {
+      const target = { ...(await targetOf(rest, options)), key };
       const isRemoved = options.delete;
       if (isRemoved !== (text === "") && !options.text) throw new UsageError("Give either a VALUE or --delete.");
       return withConfig(async (config) => {
@@ -73,8 +74,8 @@ export const COMMANDS = [
     example: "diminuendo config watch --scope tenant --json",
     options: { ...SCOPE_OPTIONS, ...COMMON },
     /** Prints changes until the process ends. The client reconnects and misses none. */
-    async run({ options, withConfig }) {
-      const target = targetOf(options);
+    async run({ options, rest, withConfig }) {
+      const target = await targetOf(rest, options);
       return withConfig(async (config) => {
         const changes: ConfigSubscription = config.subscribe(target);
         await changes.opened;
@@ -90,11 +91,12 @@ export const COMMANDS = [
 ];
 
 /** @throws UsageError */
-function targetOf({ scope = "user", id }: OptionValues<typeof SCOPE_OPTIONS>): Target {
+async function targetOf(rest: RestClient, { scope = "user", id }: OptionValues<typeof SCOPE_OPTIONS>): Promise<Target> {
   const name = scope in ID_NAMES ? ID_NAMES[scope as keyof typeof ID_NAMES] : undefined;
   if ((name === undefined) !== (id === undefined)) {
     throw new UsageError(name === undefined ? `The scope ${scope} takes no --id.` : `The scope ${scope} needs --id.`);
   }
+  if (scope === "session" && id !== undefined) return { scope, sessionId: await findSession(rest, id) };
   return name === undefined ? { scope } : { scope, [name]: id };
 }
 

@@ -1,3 +1,4 @@
+import { fstatSync } from "node:fs";
 import { text as textOf } from "node:stream/consumers";
 import type { Attachment, RestClient } from "#sdk";
 import { readSettings } from "../agent-settings.ts";
@@ -5,6 +6,8 @@ import { type Options, UsageError } from "../arguments.ts";
 import { command } from "../command.ts";
 import { type LocalFile, localFile, uploadLocalFile } from "../local-file.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../new-session.ts";
+import { readPipedInput, withInput } from "../piped-input.ts";
+import { CONTINUE_OPTION, latestSession, sessionOptionOf } from "../session-reference.ts";
 import { COMMON } from "../shared-options.ts";
 import { harmless } from "../style.ts";
 
@@ -13,8 +16,10 @@ const RECONNECT_TIMEOUT_MS = 60_000;
 
 const RUN_OPTIONS = {
   session: { type: "string", value: "ID", about: "run the turn in this session (default: create a session)", isSession: true },
+  ...CONTINUE_OPTION,
   ...NEW_SESSION_OPTIONS,
   attach: { type: "string", value: "FILE", about: "send this file with the prompt; repeat it for several", multiple: true },
+  stdin: { type: "boolean", about: "wait for standard input beside PROMPT, however late it begins" },
   approve: { type: "boolean", about: "grant all permissions that the agent requests (default: reject them)" },
   ...COMMON,
 } as const satisfies Options;
@@ -26,37 +31,37 @@ export const COMMANDS = [
     example: 'diminuendo run "Write a greeting" --approve --json',
     details:
       "Standard output has the agent's text, standard error what it does. Without PROMPT, or with -, the prompt is read from " +
-      "standard input. Ctrl-C stops the turn. diminuendo --help lists the exit codes.",
+      "standard input. With PROMPT, piped input is sent with it. Ctrl-C stops the turn. diminuendo --help --all lists the exit codes.",
     arguments: [{ name: "PROMPT", isOptional: true }],
     options: RUN_OPTIONS,
     /** Runs a turn. The agent's text goes to standard output as it arrives, everything else to standard error. */
     async run({ args: [given], options, rest, withSocket }) {
-      const sessionId = options.session;
-      if (
-        sessionId !== undefined &&
-        [options.agent, options.name, options.project, options.repository].some((value) => value !== undefined)
-      ) {
-        throw new UsageError("--agent, --name, --project and --repository apply only to new sessions. Omit them with --session.");
+      const chosenBy = sessionOptionOf(options);
+      if (chosenBy !== null && [options.agent, options.name, options.project, options.repository].some((value) => value !== undefined)) {
+        throw new UsageError(`--agent, --name, --project and --repository apply only to new sessions. Omit them with ${chosenBy}.`);
       }
-      if (sessionId !== undefined && (options.source !== undefined || options.uncommitted)) {
-        throw new UsageError("--source and --uncommitted apply only to new sessions. Omit them with --session.");
+      if (chosenBy !== null && (options.source !== undefined || options.uncommitted)) {
+        throw new UsageError(`--source and --uncommitted apply only to new sessions. Omit them with ${chosenBy}.`);
       }
       const { settings } = readSettings(options);
-      if (sessionId !== undefined && options["mcp-config"] !== undefined) {
+      if (chosenBy !== null && options["mcp-config"] !== undefined) {
         throw new UsageError("--mcp-config applies only to new sessions. Use: diminuendo mcp add");
       }
       const isPiped = given === "-" || (given === "" && !process.stdin.isTTY);
       const prompt = isPiped ? await textOf(process.stdin) : given;
       if (prompt.trim() === "") throw new UsageError("The prompt is empty.");
+      const { text, file } = isPiped ? { text: prompt } : withInput(prompt, await inputOf(options));
+      const sessionId = options.continue ? await latestSession(rest) : options.session;
       const [{ ScriptedTurn }, { unreachableFor }] = await Promise.all([import("./scripted-turn.ts"), import("../connection.ts")]);
       return withSocket(async (client) => {
         const attachments = await upload(rest, options.attach);
+        if (file !== undefined) attachments.push({ fileId: (await rest.uploadFile(file)).id });
         if (sessionId !== undefined && settings !== undefined) await rest.sessionSettings.update({ sessionId, body: settings });
         const create = async () => client.createSession({ ...(await newSession(rest, options)), ...branchHintOf(prompt, options) });
         const session = await client.join(sessionId ?? (await create()).session.id);
         const turn = new ScriptedTurn(client, session, { isJson: options.json, approves: options.approve });
         const exitCode = await Promise.race([
-          turn.play(prompt, attachments.length === 0 ? {} : { attachments }),
+          turn.play(text, attachments.length === 0 ? {} : { attachments }),
           unreachableFor(client, RECONNECT_TIMEOUT_MS, (text) => turn.report(text)),
         ]);
         // A failed clone is the error of the turn. One that only lacks something would go unnoticed.
@@ -67,6 +72,12 @@ export const COMMANDS = [
     },
   }),
 ];
+
+/** Returns the input beside a prompt. Terminals and other devices have none, unless `--stdin` asks for it. */
+async function inputOf({ stdin: waits }: { stdin: boolean }): Promise<Buffer> {
+  if (!waits && fstatSync(0).isCharacterDevice()) return Buffer.alloc(0);
+  return readPipedInput(process.stdin, { waits, warn: (message) => process.stderr.write(`${message}\n`) });
+}
 
 /** Names the branch of a session without a name after the first words of its prompt. Pure. */
 function branchHintOf(

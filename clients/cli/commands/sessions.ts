@@ -11,6 +11,7 @@ import { EXIT } from "../exit-codes.ts";
 import { history } from "../listings.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../new-session.ts";
 import { columns, printBody, styleOf } from "../output.ts";
+import { shortId } from "../session-reference.ts";
 import { settingsTable } from "../settings-table.ts";
 import { COMMON, OUTPUT_OPTION, SESSION } from "../shared-options.ts";
 import { harmless, oneLine } from "../style.ts";
@@ -19,8 +20,8 @@ const DEFAULT_LIMIT = 20;
 const SHOWN_MESSAGES = 10;
 const NAME_LENGTH = 80;
 /** Width of terminals from which on the list has a column for the time, and one for the agent. */
-const WITH_TIME = 96;
-const WITH_AGENT = 110;
+const WITH_TIME = 68;
+const WITH_AGENT = 82;
 
 export const COMMANDS = [
   command({
@@ -171,7 +172,7 @@ export const COMMANDS = [
   }),
 ];
 
-/** Formats sessions, one in a line. Narrow terminals have fewer columns, so that there is room for the names. */
+/** Formats sessions, one in a line. Terminals show short IDs, and narrow ones fewer columns, so that there is room for the names. */
 function table(sessions: readonly Session[], width = Number.POSITIVE_INFINITY): string {
   const rowOf = (id: string, status: string, time: string, agent: string, name: string) => [
     id,
@@ -182,7 +183,7 @@ function table(sessions: readonly Session[], width = Number.POSITIVE_INFINITY): 
   ];
   const rows = sessions.map(({ id, status, archived, agentType, updatedAt, name, isPersonal }) =>
     rowOf(
-      id,
+      process.stdout.isTTY ? shortId(id) : id,
       archived ? "archived" : status,
       updatedAt.slice(0, 16).replace("T", " "),
       agentType,

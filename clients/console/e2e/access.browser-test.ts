@@ -33,7 +33,7 @@ async function expectGoodPage({ page }: ConsolePage): Promise<void> {
   if (viewport !== null) await page.setViewportSize(viewport);
 }
 
-test("a colleague joins by the link that an owner hands on, gets another role, and is out once removed", async () => {
+test("a colleague joins by the link that an owner hands on, gets another role, and keeps only her name once removed", async () => {
   const opened = await openAs(await owner(), "/settings/members");
   const { page, complaints } = opened;
   await page.getByText("The only owner.").waitFor();
@@ -55,13 +55,17 @@ test("a colleague joins by the link that an owner hands on, gets another role, a
 
   const role = page.getByLabel("Role of grace@example.com");
   await role.selectOption("Member");
-  await joining.page.getByRole("textbox", { name: "Describe a task" }).waitFor();
+  await joining.page.getByRole("textbox", { name: "Describe a task" }).fill("/hello Ada");
+  await joining.page.keyboard.press("Enter");
+  await joining.page.locator(".prompt").waitFor();
   await expect.poll(() => role.inputValue()).toBe("member");
   await expectGoodPage(opened);
   await page.getByRole("button", { name: "Remove grace@example.com" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Remove" }).click();
   await joining.page.getByText("no longer a member of this tenant").waitFor();
   await expect.poll(() => page.getByText("grace@example.com").count()).toBe(0);
+  await page.goto(joining.page.url());
+  await page.locator(".prompt").getByText("Grace", { exact: true }).waitFor();
   expect(complaints).toEqual([]);
 });
 

@@ -35,7 +35,7 @@ test("an owner sees the usage, grants credits and sets a budget", async () => {
   await limit.fill("100");
   await page.getByLabel("Limits for one member: User ID").fill("dev-user-001");
   await page.getByRole("button", { name: "Limits for one member" }).click();
-  await page.getByRole("group", { name: "dev-user-001" }).getByLabel("Warn at, a month").fill("20");
+  await page.getByRole("group", { name: "developer@example.com" }).getByLabel("Warn at, a month").fill("20");
   await page.getByRole("button", { name: "Save the budget" }).click();
   await page.getByText("The budget is saved.").waitFor();
   const { body } = await new RestClient({ url }).billing.readBudget();

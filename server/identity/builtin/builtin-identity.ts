@@ -111,6 +111,11 @@ export class BuiltinIdentity implements TokenVerifier {
     this.#process?.companiesChanged();
   }
 
+  /** See `OwnIdentity.nameOf`. */
+  async nameOf(userId: string): Promise<string | null> {
+    return (await this.#process?.nameOf(userId)) ?? null;
+  }
+
   /** See `OwnIdentity.erase`. @throws GatewayError SHUTTING_DOWN while the process is not ready */
   async erase(tenantId: string, userIds: readonly string[]): Promise<void> {
     this.address();

@@ -2,6 +2,8 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { PendingCalls } from "../../../packages/async/pending-calls.ts";
+import { startTimeout } from "../../../packages/async/timeout.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { KeptProcess } from "../../core/util/kept-process.ts";
 import { parsedRecord } from "../../core/util/parsed-json.ts";
@@ -22,6 +24,8 @@ export interface OwnIdentityOptions
 
 const PROGRAM = fileURLToPath(new URL("../provider/main.ts", import.meta.url));
 const FLAGS = ["--max-old-space-size=128", "--max-semi-space-size=2"];
+/** Time that the process has to find a name, in ms. */
+const NAME_MS = 5000;
 
 /**
  * The gateway's own identity provider: a child process on a loopback port. It is restarted if it exits, and ends with the gateway,
@@ -32,6 +36,7 @@ export class OwnIdentity {
   readonly proxyKey = randomBytes(32).toString("base64url");
   readonly #options: OwnIdentityOptions;
   readonly #process: KeptProcess;
+  readonly #names = new PendingCalls();
   #url: string | null = null;
   #failure: string | null = null;
   #hasStarted = false;
@@ -77,6 +82,19 @@ export class OwnIdentity {
     if (child) sendTo(child, { type: "companies-changed" });
   }
 
+  /** Returns the name of an account; null if there is none, or the process does not answer in time. */
+  async nameOf(userId: string): Promise<string | null> {
+    const { child } = this.#process;
+    if (child === null || this.#url === null) return null;
+    let cancel: (() => void) | undefined;
+    const name = await this.#names.call<string | null>(null, (id) => {
+      cancel = startTimeout(NAME_MS, () => this.#names.take(id)?.resolve(null));
+      sendTo(child, { type: "find-name", id, userId });
+    });
+    cancel?.();
+    return name;
+  }
+
   /** Removes accounts, and what is stored about providers that are gone. The process must be ready. Calls must not overlap. */
   erase(tenantId: string, userIds: readonly string[]): Promise<void> {
     return new Promise((resolve, reject) => {
@@ -118,6 +136,8 @@ export class OwnIdentity {
       this.#hasStarted = true;
     } else if (message.type === "ended") {
       for (const sessionId of message.sessionIds) onEnded(sessionId);
+    } else if (message.type === "name") {
+      this.#names.take(message.id)?.resolve(message.name);
     } else if (message.type === "erased") {
       this.#onErased(message.failure);
     } else if (message.type === "failed") {

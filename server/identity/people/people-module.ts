@@ -21,6 +21,7 @@ import { InvitationsOperations } from "./invitations/invitations-operations.ts";
 import { MemberDirectory } from "./members/member-directory.ts";
 import { MembersService } from "./members/members-service.ts";
 import { RoleChanges } from "./members/role-changes.ts";
+import { type AccountNames, UsersOperations } from "./members/users-operations.ts";
 import { ProviderStore } from "./providers/provider-store.ts";
 import { SignInProvidersOperations } from "./providers/sign-in-providers-operations.ts";
 import { SsoProviders } from "./providers/sso-providers.ts";
@@ -63,7 +64,7 @@ export function peopleModule(
   { storage, platform, gate, gateways, config, secrets, modules, log, now }: ModuleContext,
   { directory: sessions, broadcaster }: SessionParts,
   verifier: TokenVerifier,
-  identity: { companiesChanged(): void } | null,
+  identity: (AccountNames & { companiesChanged(): void }) | null,
 ) {
   const hasAccounts = config.builtinIdentity !== null;
   const access = new OpenAccess(now, gate);
@@ -121,6 +122,7 @@ export function peopleModule(
       apiKeys: new ApiKeysOperations({ ...keys, directory: apiKeys, access, changes, now }),
       invitations: new InvitationsOperations({ invitations, roles, mail: invitationMailer(config) }),
       roles: new RolesOperations({ store: roles, changes, roleChanges }),
+      users: new UsersOperations(members, identity),
       signInProviders: new SignInProvidersOperations(
         { ...providers, roles, networks: config.builtinIdentity?.providerNetworks ?? null, onChange: onProviders },
         gateways.queue("sign-in-providers"),

@@ -59,6 +59,12 @@ export class IdentityDatabase {
     await this.store.run(`DELETE FROM session WHERE ${column} = ?`, value);
   }
 
+  /** Returns the first 200 characters of the name of an account; null if it does not exist. */
+  async nameOf(userId: string): Promise<string | null> {
+    const [user] = await this.store.query<{ name: string }>('SELECT substr(name, 1, 200) AS name FROM "user" WHERE id = ?', userId);
+    return user?.name ?? null;
+  }
+
   /** Whether a person needs a code to sign in. */
   async hasSecondFactor(userId: string): Promise<boolean> {
     return (await this.store.query('SELECT 1 FROM "user" WHERE id = ? AND "twoFactorEnabled"', userId)).length > 0;

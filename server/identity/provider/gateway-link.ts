@@ -18,6 +18,8 @@ export class GatewayLink {
   onSsoProvidersChanged: () => void = () => undefined;
   /** Called when a tenant is purged. */
   onErase: (tenantId: string, userIds: readonly string[]) => void = () => undefined;
+  /** Returns the name of an account, or null. Must not reject. */
+  findName: (userId: string) => Promise<string | null> = async () => null;
   readonly #waiting = new PendingCalls();
   #answerMs = ANSWER_MS;
 
@@ -27,6 +29,8 @@ export class GatewayLink {
       else if (message.type === "start" && message.databaseUrl !== null) this.#answerMs = CLUSTER_ANSWER_MS;
       else if (message.type === "companies-changed") this.onSsoProvidersChanged();
       else if (message.type === "erase") this.onErase(message.tenantId, message.userIds);
+      else if (message.type === "find-name")
+        void this.findName(message.userId).then((name) => this.send({ type: "name", id: message.id, name }));
       else if (message.type === "no-answer") this.#waiting.take(message.id)?.reject(new NoAnswerError("The gateway could not answer."));
     });
   }

@@ -112,6 +112,11 @@ async function serve({ publicUrl, proxyKey }: IdentitySettings, parts: Awaited<R
   gateway.send({ type: "ready", port: (server.address() as AddressInfo).port, ended });
   events.send();
   gateway.onSsoProvidersChanged = refreshCompanies;
+  gateway.findName = (userId) =>
+    database.nameOf(userId).catch((error: unknown) => {
+      onError(error);
+      return null;
+    });
   gateway.onErase = (tenantId, userIds) => {
     const erasing = companies
       .refresh()

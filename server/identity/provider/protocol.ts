@@ -130,6 +130,8 @@ export type FromIdentity =
   | { readonly type: "ended"; readonly sessionIds: readonly string[] }
   /** Answer to `erase`. `failure` is null if it has succeeded. */
   | { readonly type: "erased"; readonly failure: string | null }
+  /** Answer to `find-name`. `name` is null if the account does not exist or cannot be read. */
+  | { readonly type: "name"; readonly id: number; readonly name: string | null }
   /** The process cannot start. It tries again. */
   | { readonly type: "failed"; readonly reason: string };
 
@@ -140,6 +142,8 @@ export type ToIdentity =
   | { readonly type: "companies-changed" }
   /** A tenant is being purged. Removes what is stored about its providers, and the accounts of people who have no other tenant. */
   | { readonly type: "erase"; readonly tenantId: string; readonly userIds: readonly string[] }
+  /** Asks for the name of an account. */
+  | { readonly type: "find-name"; readonly id: number; readonly userId: string }
   | { readonly type: "answer"; readonly id: number; readonly answer: unknown }
   /** The gateway could not answer. */
   | { readonly type: "no-answer"; readonly id: number };

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Invitation } from "#sdk";
+import { nameOf } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { type Rejection, RowProblem } from "../settings/row.tsx";
 import { accessText as text } from "../texts/access.ts";
@@ -12,12 +13,10 @@ import type { Listed } from "../ui/use-lists.ts";
 
 interface InvitationsProps {
   readonly list: Listed<Invitation>;
-  /** Returns the name of a member in a sentence. */
-  readonly nameOf: (userId: string) => string;
 }
 
 /** Invitations that nobody has accepted yet. */
-export function Invitations({ list, nameOf }: InvitationsProps): JSX.Element | null {
+export function Invitations({ list }: InvitationsProps): JSX.Element | null {
   const [rejection, setRejection] = useState<Rejection | null>(null);
   const withdraw = async (invitationId: string) => {
     setRejection(null);

@@ -3,13 +3,14 @@ import { useState } from "preact/hooks";
 import type { ApiKey, ApiKeyWithSecret, Identity } from "#sdk";
 import { OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
+import { displayName } from "../gateway/names.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { accessText as text } from "../texts/access.ts";
 import { text as general } from "../texts/en.ts";
 import { containsWords } from "../texts/search.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
-import { useApiKeys, useMembers } from "../ui/use-lists.ts";
+import { useApiKeys } from "../ui/use-lists.ts";
 import { DeleteKeyDialog, KeyDialog, RotateKeyDialog } from "./key-dialogs.tsx";
 import { KeyRow } from "./key-row.tsx";
 
@@ -24,7 +25,6 @@ export function KeysPage(): JSX.Element {
 
 function Keys({ person }: { person: Identity }): JSX.Element {
   const keys = useApiKeys();
-  const members = useMembers();
   const [task, setTask] = useState<Task | null>(null);
   const [created, setCreated] = useState<ApiKeyWithSecret | null>(null);
   const close = () => setTask(null);
@@ -33,8 +33,7 @@ function Keys({ person }: { person: Identity }): JSX.Element {
     if (withSecret !== undefined) setCreated(withSecret);
     keys.reload();
   };
-  const ownerOf = ({ createdBy }: ApiKey) =>
-    createdBy === person.userId ? null : (members.value?.find(({ userId }) => userId === createdBy)?.email ?? createdBy);
+  const ownerOf = ({ createdBy }: ApiKey) => (createdBy === person.userId ? null : displayName(createdBy));
   return (
     <>
       <ListSection

@@ -37,16 +37,10 @@ function Members({ person }: { person: Identity }): JSX.Element {
   const known = roles.value ?? [];
   const assignable = assignableRoles(person, known);
   const isManager = may("member:write");
-  const nameOf = (userId: string) =>
-    nameOfMember(
-      members.value?.find((member) => member.userId === userId),
-      userId,
-      person,
-    );
   const AddDialog = adding === "invite" ? InviteDialog : AddMemberDialog;
   return (
     <>
-      {hasInvitations && isManager && <Invitations list={invitations} nameOf={nameOf} />}
+      {hasInvitations && isManager && <Invitations list={invitations} />}
       <ListSection
         title={general.members}
         list={{ ...members, value: members.value && sorted(members.value, person) }}
@@ -102,9 +96,4 @@ function sorted(members: readonly Member[], { userId }: Identity): readonly Memb
   const rank = (member: Member) => (member.userId === userId ? 0 : 1);
   const nameOf = (member: Member) => member.email ?? member.userId;
   return members.toSorted((one, other) => rank(one) - rank(other) || nameOf(one).localeCompare(nameOf(other)));
-}
-
-/** Returns the name of a member, who may have left, in a sentence. */
-function nameOfMember(member: Member | undefined, userId: string, person: Identity): string {
-  return userId === person.userId ? general.you : (member?.email ?? userId);
 }

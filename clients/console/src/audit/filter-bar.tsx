@@ -1,7 +1,9 @@
 import type { JSX } from "preact";
+import type { ApiKey } from "#sdk";
+import { displayName } from "../gateway/names.ts";
 import { auditText as text } from "../texts/audit.ts";
 import { Icon } from "../ui/icon.tsx";
-import { useMembers } from "../ui/use-lists.ts";
+import { useApiKeys, useMembers } from "../ui/use-lists.ts";
 import { type AuditFilters, KINDS, type Kind } from "./filters.ts";
 
 interface FilterBarProps {
@@ -13,6 +15,7 @@ interface FilterBarProps {
 export function FilterBar({ filters, onChange }: FilterBarProps): JSX.Element {
   const { search, actor, kind, subject, from, to } = filters;
   const members = useMembers().value ?? [];
+  const keys = useApiKeys().value ?? [];
   const people = members.map(({ userId, email }) => [`user:${userId}`, email ?? userId] as const);
   const isKnown = actor === "" || actor === "system" || people.some(([value]) => value === actor);
   return (
@@ -32,7 +35,7 @@ export function FilterBar({ filters, onChange }: FilterBarProps): JSX.Element {
         <span>{text.person}</span>
         <select class="input" value={actor} onChange={({ currentTarget }) => onChange({ actor: currentTarget.value })}>
           <option value="">{text.everybody}</option>
-          {!isKnown && <option value={actor}>{actor}</option>}
+          {!isKnown && <option value={actor}>{nameOfActor(actor, keys)}</option>}
           {people.map(([value, name]) => (
             <option key={value} value={value}>
               {name}
@@ -68,4 +71,10 @@ export function FilterBar({ filters, onChange }: FilterBarProps): JSX.Element {
       )}
     </search>
   );
+}
+
+/** Names an originator who is no current member: a former one, an operator or an API key. */
+function nameOfActor(actor: string, keys: readonly ApiKey[]): string {
+  const userId = /^(?:user|operator):(.+)/s.exec(actor)?.[1];
+  return userId === undefined ? (keys.find(({ id }) => actor === `key:${id}`)?.name ?? actor) : displayName(userId);
 }

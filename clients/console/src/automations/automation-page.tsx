@@ -1,7 +1,8 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Automation } from "#sdk";
-import { identity, may, nameOf } from "../gateway/client.ts";
+import { identity, may } from "../gateway/client.ts";
+import { nameOf } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { open, route } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";

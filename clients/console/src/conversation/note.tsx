@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import type { NoteEvent } from "#sdk/view";
 import { visibleText } from "../content/visible-text.tsx";
-import { nameOf } from "../gateway/client.ts";
+import { nameOf } from "../gateway/names.ts";
 import { text } from "../texts/en.ts";
 import { Icon } from "../ui/icon.tsx";
 

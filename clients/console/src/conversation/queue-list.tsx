@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { QueuedTurn } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { client, identity, may } from "../gateway/client.ts";
+import { displayName } from "../gateway/names.ts";
 import { draftOf } from "../page/drafts.ts";
 import { attempt, showProblem } from "../page/problems.ts";
 import { text } from "../texts/en.ts";
@@ -50,7 +51,7 @@ function Queued({ sessionId, turn, position }: { sessionId: string; turn: Queued
       <span class="cut" title={prompt} dir="auto">
         {visibleText(prompt.split("\n", 1)[0] ?? "")}
       </span>
-      {userId !== identity.value?.userId && <span class="soft">{userId}</span>}
+      {userId !== identity.value?.userId && <span class="soft">{displayName(userId)}</span>}
       {may("session:write") && (
         <>
           {position > 1 && (

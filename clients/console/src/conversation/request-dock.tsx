@@ -1,7 +1,9 @@
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import type { ApprovalResolved, QuestionAnswered } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { identity } from "../gateway/client.ts";
+import { nameLoaded, nameOf } from "../gateway/names.ts";
 import { announce } from "../page/announce.ts";
 import { answerOfOthers } from "../requests/answer-of-others.ts";
 import { outcomeOf } from "../requests/outcome.ts";
@@ -12,22 +14,28 @@ import { Icon } from "../ui/icon.tsx";
 /** Time for which an answer of somebody else is shown, in ms. */
 const SHOWN_MS = 4000;
 
+type Answer = ApprovalResolved | QuestionAnswered;
+
+function describe(answer: Answer): string | null {
+  return answer.type === "question_answered" ? text.answeredBy(nameOf(answer.userId)) : outcomeOf(answer);
+}
+
 /** The oldest open request above the text field. When somebody else has answered it, it says who. */
 export function RequestDock({ view }: { view: SessionView }): JSX.Element {
   const [request] = view.requests;
   const last = useRef(request);
-  const [outcome, setOutcome] = useState<string | null>(null);
+  const [answer, setAnswer] = useState<Answer | null>(null);
   useEffect(() => {
     const before = last.current;
     last.current = request;
-    const answer = before === undefined ? null : answerOfOthers(view, before.requestId, identity.value?.userId);
-    const said = answer === null ? null : answer.type === "question_answered" ? text.answeredBy(answer.userId) : outcomeOf(answer);
-    setOutcome(said);
-    if (said === null) return;
-    announce(said);
-    const timer = setTimeout(() => setOutcome(null), SHOWN_MS);
+    const given = before === undefined ? null : answerOfOthers(view, before.requestId, identity.value?.userId);
+    setAnswer(given);
+    if (given === null) return;
+    void nameLoaded(given.userId).then(() => announce(describe(given) ?? ""));
+    const timer = setTimeout(() => setAnswer(null), SHOWN_MS);
     return () => clearTimeout(timer);
   }, [request?.requestId]);
+  const outcome = answer && describe(answer);
   return (
     <>
       {/* Above an open request it would look like the answer to it. */}

@@ -31,6 +31,7 @@ import { Failure } from "../ui/failure.tsx";
 import { later } from "../ui/later.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
+import { ContextMeter } from "./context-meter.tsx";
 import { PlanStrip } from "./plan.tsx";
 import { QueueList } from "./queue-list.tsx";
 import { hasRepository, RepositoryNotes, WorkspaceLines } from "./repository-parts.ts";
@@ -232,6 +233,7 @@ function Dock({ opened, view, isArchived, isForeign }: DockProps): JSX.Element {
           {...(isWorking ? { onStop: stop } : {})}
         >
           {view?.settings != null && <AgentControls sessionId={sessionId} settings={view.settings} />}
+          {view?.context !== undefined && <ContextMeter context={view.context} />}
         </Composer>
       )}
     </div>

@@ -11,6 +11,7 @@ import { outcomeOf } from "../requests/outcome.ts";
 import { commandOf } from "../requests/subject.ts";
 import { text } from "../texts/en.ts";
 import { duration } from "../texts/format.ts";
+import { turnText } from "../texts/turn.ts";
 import { Icon, type IconName } from "../ui/icon.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
@@ -39,6 +40,21 @@ export const Tool = memo(({ tool, permission, start }: ToolProps) => {
   const { content = [], terminals } = tool;
   const diffs = content.filter((block): block is DiffBlock => block.type === "diff");
   const hasFailed = tool.status === "failed" || tool.status === "interrupted";
+  const isCommand = tool.kind === "execute" || terminals.length > 0;
+  const title = visibleText(isCommand ? (commandOf(tool.input) ?? tool.title ?? tool.name ?? text.command) : titleOf(tool));
+  // Agents report a rejected call as failed, with a message that is meant for their model.
+  if (typeof permission === "object" && !permission.approved && terminals.length === 0) {
+    return (
+      <section class="card tool rejected">
+        <header>
+          <Icon name="permission" />
+          <h3 class={isCommand ? "mono" : ""}>{title}</h3>
+          <span class="push" />
+          <span class="soft outcome-of">{outcomeOf(permission) ?? turnText.notAllowed}</span>
+        </header>
+      </section>
+    );
+  }
   if (diffs.length > 0 && !hasFailed) {
     return (
       <>
@@ -48,13 +64,12 @@ export const Tool = memo(({ tool, permission, start }: ToolProps) => {
       </>
     );
   }
-  const isCommand = tool.kind === "execute" || terminals.length > 0;
-  if (!isCommand && !hasFailed) return <QuietTool tool={tool} />;
+  if (!isCommand && !hasFailed && permission !== "waiting") return <QuietTool tool={tool} />;
   return (
     <section class="card tool">
       <header>
         <Icon name={ICONS[tool.kind ?? ""] ?? "tool"} />
-        <h3 class="mono">{visibleText(isCommand ? (commandOf(tool.input) ?? tool.title ?? tool.name ?? text.command) : titleOf(tool))}</h3>
+        <h3 class={isCommand ? "mono" : ""}>{title}</h3>
         <State tool={tool} permission={permission} />
       </header>
       {terminals.map((terminal) => (
@@ -97,6 +112,7 @@ export function QuietTool({ tool }: { tool: ToolItem }): JSX.Element {
 
 function State({ tool, permission }: Omit<ToolProps, "start">): JSX.Element {
   const { status, durationMs, endedAt = 0 } = tool;
+  const isRejected = typeof permission === "object" && !permission.approved;
   // A tool works only from the permission on.
   const took = typeof permission === "object" ? Math.max(0, endedAt - permission.ts) : durationMs;
   return (
@@ -115,8 +131,8 @@ function State({ tool, permission }: Omit<ToolProps, "start">): JSX.Element {
         </>
       )}
       {status === "completed" && took !== undefined && <span class="soft time">{duration(took)}</span>}
-      {status === "failed" && <span class="bad">{text.failed}</span>}
-      {status === "interrupted" && <span class="bad">{text.interrupted}</span>}
+      {status === "failed" && !isRejected && <span class="bad">{text.failed}</span>}
+      {status === "interrupted" && !isRejected && <span class="bad">{text.interrupted}</span>}
     </>
   );
 }

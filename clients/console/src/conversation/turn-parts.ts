@@ -23,6 +23,8 @@ const LOOKS = new Set(["read", "search", "fetch"]);
  */
 export function partsOf(items: readonly TurnItem[]): TurnPart[] {
   const permissions = new Map<string, Permission>();
+  /** Tool calls whose change an open request shows. */
+  const previewed = new Set<string>();
   const tools = new Set(items.flatMap((item) => (item.type === "tool" ? [item.id] : [])));
   const toolOf = (request: PendingRequest | undefined) =>
     request?.type === "permission_requested" && tools.has(request.toolCallId ?? "") ? request.toolCallId : undefined;
@@ -30,6 +32,8 @@ export function partsOf(items: readonly TurnItem[]): TurnPart[] {
     const tool = item.type === "request" ? toolOf(item.request) : undefined;
     if (item.type !== "request" || tool === undefined) continue;
     permissions.set(tool, item.answer?.type === "approval_resolved" ? item.answer : "waiting");
+    const content = item.request?.type === "permission_requested" && item.answer === undefined ? item.request.content : undefined;
+    if (content?.some(({ type }) => type === "diff")) previewed.add(tool);
   }
   const parents = new Set(items.map(parentOf));
   const outermost: TurnPart[] = [];
@@ -51,7 +55,7 @@ export function partsOf(items: readonly TurnItem[]): TurnPart[] {
       const isLook = item.status === "completed" && permission === undefined && LOOKS.has(item.kind ?? "");
       if (isLook && last?.kind === "looks") parts[parts.length - 1] = { ...last, tools: [...last.tools, item] };
       else if (isLook) parts.push({ kind: "looks", key: item.key, tools: [item] });
-      else parts.push({ kind: "tool", key: item.key, tool: item, permission });
+      else parts.push({ kind: "tool", key: item.key, tool: previewed.has(item.id) ? withoutDiffs(item) : item, permission });
       if (parents.has(item.id)) nest(item.id, parts);
     } else if (last?.kind === "item" && "text" in last.item && "text" in item && isContinued(last.item, item)) {
       // Another agent has interrupted the text.
@@ -68,6 +72,10 @@ export function partsOf(items: readonly TurnItem[]): TurnPart[] {
     }
   }
   return outermost;
+}
+
+function withoutDiffs(tool: ToolItem): ToolItem {
+  return { ...tool, content: (tool.content ?? []).filter(({ type }) => type !== "diff") };
 }
 
 function parentOf(item: TurnItem): string | undefined {

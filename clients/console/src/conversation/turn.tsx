@@ -8,22 +8,27 @@ import { Markdown } from "../content/markdown.tsx";
 import { MediaView } from "../content/media.tsx";
 import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";
-import { nameOf } from "../gateway/client.ts";
+import { identity } from "../gateway/client.ts";
+import { displayName, nameOf } from "../gateway/names.ts";
 import { now } from "../page/clock.ts";
 import { GATEWAY } from "../requests/answer-of-others.ts";
 import { outcomeOf } from "../requests/outcome.ts";
 import { text } from "../texts/en.ts";
 import { clockTime, duration } from "../texts/format.ts";
+import { turnText } from "../texts/turn.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
 import { Note } from "./note.tsx";
+import { Prompt } from "./prompt.tsx";
 import { isQuiet } from "./quiet-turn.ts";
 import { RetryNote } from "./retry-note.tsx";
 import { QuietTool, Tool } from "./tool.tsx";
+import { TurnActions } from "./turn-actions.tsx";
 import { partsOf, type TurnPart } from "./turn-parts.ts";
+import "../styles/turn.css";
 
 /** Errors that a personal key or sign-in can remedy. */
 const NEEDS_KEY = /\b(?:key|credential|sign)/;
@@ -63,7 +68,7 @@ function WholeTurn({ turn, onRepeat, onRewind }: TurnProps): JSX.Element {
   return (
     <article class={`turn ${end === undefined ? "" : "finished"}`} aria-labelledby={`turn-${turn.id}`}>
       <h2 id={`turn-${turn.id}`} class="unseen" tabIndex={-1}>
-        {start === undefined || start.startedBy === "agent" ? text.turnOfAgent : text.turnOf(start.userId, start.text.slice(0, 80))}
+        {start === undefined || start.startedBy === "agent" ? text.turnOfAgent : text.turnOf(authorOf(start), start.text.slice(0, 80))}
       </h2>
       {start !== undefined && start.startedBy === undefined && <Prompt start={start} />}
       {earlierText !== undefined && <Markdown text={earlierText} />}
@@ -85,26 +90,8 @@ function WholeTurn({ turn, onRepeat, onRewind }: TurnProps): JSX.Element {
   );
 }
 
-function Prompt({ start }: { start: NonNullable<TurnView["start"]> }): JSX.Element {
-  const { userId, text: prompt, ts, attachments = [] } = start;
-  return (
-    <div class="prompt">
-      <span class="avatar" aria-hidden="true">
-        {userId.slice(0, 1).toUpperCase()}
-      </span>
-      <div>
-        <p dir="auto">{visibleText(prompt)}</p>
-        {attachments.length > 0 && (
-          <div class="attached">
-            {attachments.map((media, index) => (
-              <MediaView key={index} media={media} description="" />
-            ))}
-          </div>
-        )}
-      </div>
-      <time title={userId}>{clockTime(ts)}</time>
-    </div>
-  );
+function authorOf({ userId }: TurnStarted): string {
+  return userId === identity.value?.userId ? turnText.you : displayName(userId);
 }
 
 function drawAll(parts: readonly TurnPart[], start: TurnStarted | undefined): ComponentChildren {
@@ -228,11 +215,6 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
   if (end === undefined) return null;
   const took = startedAt === undefined ? null : duration(end.ts - startedAt);
   const written = textOf({ items });
-  const rewindButton = onRewind !== undefined && (
-    <button type="button" class="quiet" title={text.rewindWhy} onClick={() => onRewind(turn)}>
-      {text.rewind}
-    </button>
-  );
   if (end.type === "turn_error") {
     return (
       <div class="failure" role="note">
@@ -248,7 +230,7 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
             {text.runAgain}
           </button>
         )}
-        {rewindButton}
+        <TurnActions turn={turn} end={end} onRewind={onRewind} />
       </div>
     );
   }
@@ -259,8 +241,9 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
   return (
     <footer class="turn-end">
       <span title={text.cacheUse(cachedInputTokens, cacheWriteTokens)}>{facts.filter(Boolean).join(" · ")}</span>
-      {written !== "" && <CopyButton content={written} label={text.copyAnswer} />}
-      {rewindButton}
+      <TurnActions turn={turn} end={end} onRewind={onRewind}>
+        {written !== "" && <CopyButton content={written} label={text.copyAnswer} />}
+      </TurnActions>
     </footer>
   );
 }

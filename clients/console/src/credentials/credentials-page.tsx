@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Credential } from "#sdk";
 import { may } from "../gateway/client.ts";
+import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { credentialsText as text } from "../texts/credentials.ts";
@@ -10,7 +11,7 @@ import { dateOf } from "../texts/format.ts";
 import { containsWords } from "../texts/search.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { Menu } from "../ui/menu.tsx";
-import { useCredentials, useMembers } from "../ui/use-lists.ts";
+import { useCredentials } from "../ui/use-lists.ts";
 import { CredentialDialog, DeleteCredentialDialog } from "./credential-dialogs.tsx";
 import { usageOf } from "./credential-usage.ts";
 
@@ -28,8 +29,6 @@ export function CredentialsPage(): JSX.Element {
 
 function Credentials(): JSX.Element {
   const credentials = useCredentials();
-  const members = useMembers();
-  const nameOf = (id: string) => members.value?.find(({ userId }) => userId === id)?.email || id;
   const [task, setTask] = useState<Task | null>(null);
   const close = () => setTask(null);
   const done = () => {
@@ -58,7 +57,7 @@ function Credentials(): JSX.Element {
           <div key={credential.name} class="setting">
             <div>
               <code>{credential.name}</code>
-              <p class="soft">{factsOf(credential, nameOf(credential.updatedBy)).join(" · ")}</p>
+              <p class="soft">{factsOf(credential, displayName(credential.updatedBy)).join(" · ")}</p>
             </div>
             {mayChange && (
               <Menu label={text.actionsFor(credential.name)} icon="more">

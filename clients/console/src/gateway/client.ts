@@ -1,7 +1,6 @@
 import { computed, signal } from "@preact/signals";
 import { DiminuendoClient, type Identity, type Permission, type StateChange } from "#sdk";
 import { ROOT, SIGN_IN } from "../page/root.ts";
-import { text } from "../texts/en.ts";
 import { signInAgain, token } from "./token.ts";
 
 const OPTIONS = { url: ROOT.href, ...(SIGN_IN === null ? {} : { token }) };
@@ -25,11 +24,6 @@ const permissions = computed(() => new Set(identity.value?.permissions));
 /** Whether the person has a permission. */
 export function may(permission: Permission): boolean {
   return permissions.value.has(permission);
-}
-
-/** Returns the name of a person in a sentence. */
-export function nameOf(userId: string): string {
-  return userId === identity.value?.userId ? text.you : userId;
 }
 
 let patience: ReturnType<typeof setTimeout> | undefined;

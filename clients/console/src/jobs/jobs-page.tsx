@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Job, JobState } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
+import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
@@ -11,7 +12,6 @@ import { Failure } from "../ui/failure.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 import { Skeleton } from "../ui/status.tsx";
-import { useMembers } from "../ui/use-lists.ts";
 import { JobRow } from "./job-row.tsx";
 import { useJobs } from "./use-jobs.ts";
 
@@ -23,17 +23,13 @@ export function JobsPage(): JSX.Element {
 function Jobs(): JSX.Element {
   const [state, setState] = useState<JobState | null>(null);
   const { value: jobs, problem: failure, hasMore, loadMore, reload } = useJobs(state);
-  const members = useMembers().value ?? [];
   const { run, isBusy, problem } = useAction();
   const change = (action: () => Promise<string>) =>
     run(async () => {
       announce(await requested(action));
       reload();
     });
-  const ownerOf = ({ userId }: Job) =>
-    userId === undefined || userId === identity.value?.userId
-      ? null
-      : (members.find((member) => member.userId === userId)?.email ?? userId);
+  const ownerOf = ({ userId }: Job) => (userId === undefined || userId === identity.value?.userId ? null : displayName(userId));
   const deadTypes = new Set(state === "dead" ? jobs?.map(({ type }) => type) : []);
   const runAll = async () => {
     let count = 0;

@@ -1,5 +1,5 @@
 import type { ApprovalResolved } from "#sdk";
-import { nameOf } from "../gateway/client.ts";
+import { nameOf } from "../gateway/names.ts";
 import { text } from "../texts/en.ts";
 import { GATEWAY } from "./answer-of-others.ts";
 

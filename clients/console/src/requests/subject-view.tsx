@@ -5,7 +5,7 @@ import { LaterFileDiff } from "../content/later-diff.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { text } from "../texts/en.ts";
 import { excerptOf } from "./excerpt.ts";
-import { subjectOf } from "./subject.ts";
+import { commandOf, subjectOf } from "./subject.ts";
 
 /**
  * Everything that a permission allows. Of long texts, it says that more follows.
@@ -13,10 +13,11 @@ import { subjectOf } from "./subject.ts";
  */
 export function SubjectView({ request, hasPreview = true }: { request: PermissionRequested; hasPreview?: boolean }): JSX.Element {
   const { text: subject, note, details } = subjectOf(request);
+  const isTitleOfDiff = hasPreview && commandOf(request.input) === null && request.content?.some(({ type }) => type === "diff");
   return (
     <>
       {note !== null && <p>{visibleText(note)}</p>}
-      <LongText content={subject} />
+      {isTitleOfDiff ? <p class="soft">{visibleText(subject)}</p> : <LongText content={subject} />}
       {details.length > 0 && (
         <dl class="details">
           {details.map(([name, value]) => (

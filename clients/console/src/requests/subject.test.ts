@@ -49,6 +49,17 @@ test("files are named unless something else names them, and a change that is sho
   ]);
 });
 
+test("the parts of an edit are left out if its diff has them, and shown if it does not", () => {
+  const content = [{ type: "diff" as const, path: "a.ts", oldText: "all\none\n", newText: "all\ntwo\n" }];
+  const detailsOf = (input: object) => subjectOf({ title: "Edit", input, locations: [{ path: "a.ts", line: 2 }], content }).details;
+  expect(detailsOf({ path: "a.ts", old_text: "one", new_text: "two" })).toEqual([]);
+  expect(detailsOf({ edits: [{ old_string: "one", new_string: "two", replace_all: false }] })).toEqual([]);
+  expect(detailsOf({ old_text: "one", new_text: "three", mode: "all" })).toEqual([
+    ["new_text", "three"],
+    ["mode", "all"],
+  ]);
+});
+
 test.each([
   [true, { command: "git push" }, []],
   [true, { command: "one\n".repeat(7) }, []],

@@ -1,8 +1,11 @@
-import type { PermissionRequested } from "#sdk";
+import type { DiffBlock, PermissionRequested } from "#sdk";
 import { excerptOf } from "./excerpt.ts";
 
 /** Characters that a word of a command may have without quotes. */
 const PLAIN = /^[\w@%+=:,./-]+$/;
+
+/** Names of the fields in which tools take the text of a change. Other short values may occur in a file by chance. */
+const CHANGE_FIELD = /^(old|new|edits$|content$|text$|file_?text$)/i;
 
 /** Everything that a permission allows. */
 export interface Subject {
@@ -23,19 +26,12 @@ export function subjectOf({
   locations = [],
   content = [],
 }: Pick<PermissionRequested, "title" | "input" | "locations" | "content">): Subject {
-  const [command, rest] = splitInput(input);
+  const diffs = content.filter((block): block is DiffBlock => block.type === "diff");
+  const [command, details] = splitInput(withoutChanges(input, diffs));
   const said = command === null || command.includes(title) || title.replaceAll("`", "").replace(/^(Run|Execute) /, "") === command;
-  const details = rest.filter(
-    ([, value]) => !content.some((block) => block.type === "diff" && [block.oldText, block.newText].includes(value)),
-  );
-  const shown = [
-    title,
-    command ?? "",
-    ...details.map(([, value]) => value),
-    ...content.map((block) => (block.type === "diff" ? block.path : "")),
-  ];
+  const shown = [title, command ?? "", ...details.map(([, value]) => value), ...diffs.map(({ path }) => path)];
   const files = locations
-    .map(({ path, line }) => (line === undefined ? path : `${path}:${line}`))
+    .map(({ path, line }) => (line === undefined || diffs.some((diff) => diff.path === path) ? path : `${path}:${line}`))
     .filter((file, index, all) => all.indexOf(file) === index && !shown.some((text) => text.includes(file)));
   return {
     text: command ?? title,
@@ -54,6 +50,22 @@ export function isBrief(request: Pick<PermissionRequested, "title" | "input" | "
 /** Returns the command line in the input of a tool; null if there is none. Pure. */
 export function commandOf(input: unknown): string | null {
   return splitInput(input)[0];
+}
+
+/** Returns the input of a tool without the fields that diffs show. */
+function withoutChanges(input: unknown, diffs: readonly DiffBlock[]): unknown {
+  if (diffs.length === 0 || typeof input !== "object" || input === null || Array.isArray(input)) return input;
+  const texts = diffs.flatMap(({ oldText, newText }) => [oldText ?? "", newText]);
+  const isPart = (value: unknown): boolean => {
+    if (typeof value === "string") return texts.some((text) => text.includes(value));
+    return typeof value === "object" && value !== null ? Object.values(value).every(isPart) : value === false;
+  };
+  const isPath = (value: string) => diffs.some(({ path }) => path === value);
+  const isShown = ([name, value]: [string, unknown]) =>
+    CHANGE_FIELD.test(name) && !/path|file$|name/i.test(name)
+      ? isPart(value)
+      : name !== "command" && typeof value === "string" && value !== "" && (texts.includes(value) || isPath(value));
+  return Object.fromEntries(Object.entries(input).filter((field) => !isShown(field)));
 }
 
 /** Splits the input of a tool into its command line and everything else. */

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { MarkedText, SearchHit, SearchType } from "#sdk";
-import { may, nameOf } from "../gateway/client.ts";
+import { may } from "../gateway/client.ts";
+import { nameOf } from "../gateway/names.ts";
 import type { Route } from "../page/routes.ts";
 import { clockTime, dateOf } from "../texts/format.ts";
 import { searchText as text } from "../texts/search-page.ts";

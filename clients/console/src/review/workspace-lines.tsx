@@ -4,7 +4,7 @@ import type { ProcessStarted } from "#sdk";
 import { processOf, type TurnView, type WorkspaceEvent } from "#sdk/view";
 import { Terminal } from "../content/terminal.tsx";
 import { visibleText } from "../content/visible-text.tsx";
-import { nameOf } from "../gateway/client.ts";
+import { nameOf } from "../gateway/names.ts";
 import { duration } from "../texts/format.ts";
 import { reviewText as text } from "../texts/review.ts";
 import { Icon } from "../ui/icon.tsx";

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Room } from "#sdk";
 import { identity } from "../gateway/client.ts";
+import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { open } from "../page/router.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
@@ -143,7 +144,7 @@ function Invitations({ draft: { members: invited }, onChange }: FieldsProps): JS
   const { value, problem, reload } = useMembers();
   const others = (value ?? []).filter(({ userId }) => userId !== identity.value?.userId);
   const names = new Map([
-    ...invited.map((userId) => [userId, userId] as const),
+    ...invited.map((userId) => [userId, displayName(userId)] as const),
     ...others.map((each) => [each.userId, each.email || each.userId] as const),
   ]);
   const toggle = (userId: string) =>

@@ -3,6 +3,7 @@ import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { FacetCount, SearchType } from "#sdk";
 import { agentTitle } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
+import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { route } from "../page/router.ts";
@@ -83,7 +84,7 @@ function Facets({ filters, search, onChange }: FacetsProps): JSX.Element {
     type: (value) => text.types[value as SearchType] ?? value,
     agentType: agentTitle,
     projectId: (value) => projects.value?.find((project) => project.id === value)?.name ?? value,
-    userId: (value) => value,
+    userId: displayName,
     month: (value) => months.format(new Date(`${value}-01`)),
   };
   return (

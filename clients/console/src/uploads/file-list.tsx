@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { UploadedFile } from "#sdk";
 import { sizeText } from "#sdk/view/size-text";
 import { identity, may } from "../gateway/client.ts";
+import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { attempt } from "../page/problems.ts";
@@ -13,7 +14,6 @@ import { uploadsText as text } from "../texts/uploads.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { Menu } from "../ui/menu.tsx";
-import { useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { download } from "./download.ts";
 import { LinkDialog } from "./link-dialog.tsx";
@@ -26,7 +26,6 @@ const PAGE = 200;
 export function FileList({ deleted, action }: { deleted: boolean; action?: ComponentChildren }): JSX.Element | null {
   const [wanted, setWanted] = useState(PAGE);
   const { value, problem } = useLoaded(() => newestFiles(deleted, wanted), [fileChanges.value, wanted]);
-  const members = useMembers().value ?? [];
   const [task, setTask] = useState<{ name: "link" | "purge"; file: UploadedFile } | null>(null);
   const close = () => setTask(null);
   if (deleted && problem === null && !value?.files.length) return null;
@@ -50,14 +49,7 @@ export function FileList({ deleted, action }: { deleted: boolean; action?: Compo
           )
         }
       >
-        {(file) => (
-          <FileRow
-            key={file.id}
-            file={file}
-            creator={members.find(({ userId }) => userId === file.createdBy)?.email || file.createdBy}
-            onTask={(name) => setTask({ name, file })}
-          />
-        )}
+        {(file) => <FileRow key={file.id} file={file} creator={displayName(file.createdBy)} onTask={(name) => setTask({ name, file })} />}
       </ListSection>
       {task?.name === "link" && <LinkDialog file={task.file} onClose={close} />}
       {task?.name === "purge" && (

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { ResumableUpload } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
+import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
 import { Section } from "../settings/row.tsx";
@@ -31,7 +32,7 @@ export function TransferList(): JSX.Element | null {
           <div>
             <span dir="auto">{name}</span>
             <p class="soft">
-              {text.sent(offset, size)} · {createdBy === identity.value?.userId ? text.interrupted : text.begunBy(createdBy)}
+              {text.sent(offset, size)} · {createdBy === identity.value?.userId ? text.interrupted : text.begunBy(displayName(createdBy))}
             </p>
           </div>
           <CancelButton name={name} onClick={() => attempt(rest.uploads.delete({ uploadId: id }).then(() => fileChanges.value++))} />

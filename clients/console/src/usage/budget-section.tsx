@@ -1,12 +1,14 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useId, useState } from "preact/hooks";
 import type { Budget, SpendingLimits } from "#sdk";
 import { may } from "../gateway/client.ts";
+import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
 import { usageText as text } from "../texts/usage.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Form } from "../ui/form.tsx";
 import { Skeleton } from "../ui/status.tsx";
+import { useMembers } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 
 const PERIODS = ["day", "month"] as const;
@@ -46,7 +48,7 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
       <Limits name="tenant" who={text.who.tenant} limits={budget.tenant} isReadOnly={isReadOnly} />
       <Limits name="eachMember" who={text.who.eachMember} limits={budget.eachMember} isReadOnly={isReadOnly} />
       {members.map((userId) => (
-        <Limits key={userId} name={MEMBER + userId} who={userId} limits={budget.members?.[userId]} isReadOnly={isReadOnly} />
+        <Limits key={userId} name={MEMBER + userId} who={displayName(userId)} limits={budget.members?.[userId]} isReadOnly={isReadOnly} />
       ))}
     </>
   );
@@ -72,6 +74,8 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
 
 function AddMember({ onAdd }: { onAdd: (userId: string) => void }): JSX.Element {
   const [userId, setUserId] = useState("");
+  const listId = useId();
+  const members = useMembers().value ?? [];
   const add = (event: SubmitEvent) => {
     event.preventDefault();
     if (userId.trim() !== "") onAdd(userId.trim());
@@ -83,9 +87,15 @@ function AddMember({ onAdd }: { onAdd: (userId: string) => void }): JSX.Element 
         class="input"
         aria-label={`${text.addMember}: ${text.userId}`}
         placeholder={text.userId}
+        list={listId}
         value={userId}
         onInput={({ currentTarget }) => setUserId(currentTarget.value)}
       />
+      <datalist id={listId}>
+        {members.map((member) => (
+          <option key={member.userId} value={member.userId} label={member.email} />
+        ))}
+      </datalist>
       <button type="submit" class="button">
         {text.addMember}
       </button>

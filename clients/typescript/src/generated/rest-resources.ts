@@ -250,6 +250,7 @@ import type {
   UsageItem,
   UsagePage,
   UserId,
+  UserName,
   Uuid,
   Webhook,
   WebhookDelivery,
@@ -337,6 +338,8 @@ export interface SessionsListParams {
   readonly projectId?: ProjectId;
   /** Return only sessions whose name contains each word of this text. Case and accents do not matter. */
   readonly query?: string;
+  /** Return only sessions whose ID begins with this text, in any case. */
+  readonly idPrefix?: string;
 }
 
 export interface SessionsCreateParams {
@@ -982,6 +985,11 @@ export interface MeDeleteDeviceParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+}
+
+export interface UsersReadNameParams {
+  /** The user to name. */
+  readonly userId: UserId;
 }
 
 export type NotificationsReadParams = Record<never, never>;
@@ -2225,7 +2233,7 @@ export class SessionsRest {
    * Requires `session:read`. `GET /api/v1/sessions`.
    */
   list(input: SessionsListParams = {}, options?: RequestOptions): RestPages<SessionPage, Session> {
-    return this.#rest.pages<SessionPage, Session>({"method":"GET","path":"/api/v1/sessions","body":"json","query":["limit","cursor","includeArchived","projectId","query"]}, input, options);
+    return this.#rest.pages<SessionPage, Session>({"method":"GET","path":"/api/v1/sessions","body":"json","query":["limit","cursor","includeArchived","projectId","query","idPrefix"]}, input, options);
   }
 
   /**
@@ -3161,6 +3169,23 @@ export class MeRest {
    */
   deleteDevice(input: MeDeleteDeviceParams, options?: RequestOptions): Promise<Answer<null>> {
     return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/devices/{deviceId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+  }
+}
+
+export class UsersRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Returns the name of a current or former member of the tenant. An API key acts under the ID of the member who created it.
+   *
+   * Requires `session:read`. `GET /api/v1/users/name`.
+   */
+  readName(input: UsersReadNameParams, options?: RequestOptions): Promise<Answer<UserName>> {
+    return this.#rest.request<UserName>({"method":"GET","path":"/api/v1/users/name","body":"json","query":["userId"]}, input, options);
   }
 }
 
@@ -4886,6 +4911,7 @@ export class RestResources {
   readonly sessionMcpServers: SessionMcpServersRest;
   readonly agentMcpServers: AgentMcpServersRest;
   readonly me: MeRest;
+  readonly users: UsersRest;
   readonly notifications: NotificationsRest;
   readonly inbox: InboxRest;
   readonly tenantSettings: TenantSettingsRest;
@@ -4940,6 +4966,7 @@ export class RestResources {
     this.sessionMcpServers = new SessionMcpServersRest(rest);
     this.agentMcpServers = new AgentMcpServersRest(rest);
     this.me = new MeRest(rest);
+    this.users = new UsersRest(rest);
     this.notifications = new NotificationsRest(rest);
     this.inbox = new InboxRest(rest);
     this.tenantSettings = new TenantSettingsRest(rest);

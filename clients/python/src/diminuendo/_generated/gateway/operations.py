@@ -279,6 +279,7 @@ from .types import (
     UsageItem,
     UsagePage,
     UserId,
+    UserName,
     Uuid,
     Webhook,
     WebhookDelivery,
@@ -610,6 +611,7 @@ class SessionsOperations:
         include_archived: Optional[bool] = None,
         project_id: Optional[ProjectId] = None,
         query: Optional[str] = None,
+        id_prefix: Optional[str] = None,
     ) -> SessionPage:
         """Lists the tenant's sessions, most recently updated first. Archived sessions are omitted by default.
 
@@ -622,6 +624,7 @@ class SessionsOperations:
         - include_archived: If true, archived sessions are included.
         - project_id: Return only sessions of this project.
         - query: Return only sessions whose name contains each word of this text. Case and accents do not matter.
+        - id_prefix: Return only sessions whose ID begins with this text, in any case.
         """
         request = Request(
             "GET",
@@ -634,6 +637,7 @@ class SessionsOperations:
                     "includeArchived": include_archived,
                     "projectId": project_id,
                     "query": query,
+                    "idPrefix": id_prefix,
                 },
             ),
         )
@@ -648,6 +652,7 @@ class SessionsOperations:
         include_archived: Optional[bool] = None,
         project_id: Optional[ProjectId] = None,
         query: Optional[str] = None,
+        id_prefix: Optional[str] = None,
     ) -> AsyncIterator[Session]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -660,6 +665,7 @@ class SessionsOperations:
                     "includeArchived": include_archived,
                     "projectId": project_id,
                     "query": query,
+                    "idPrefix": id_prefix,
                 },
             ),
         )
@@ -3951,6 +3957,35 @@ class MeOperations:
             statuses=[204],
         )
         await self._requester.request(request)
+
+
+class UsersOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def read_name(
+        self,
+        *,
+        user_id: UserId,
+    ) -> UserName:
+        """Returns the name of a current or former member of the tenant. An API key acts under the ID of the member who created it.
+
+        `GET /api/v1/users/name`. Requires `session:read`.
+
+        Arguments:
+
+        - user_id: The user to name.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/users/name",
+            query={
+                "userId": user_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: UserName = answer.body
+        return body
 
 
 class NotificationsOperations:
@@ -10021,6 +10056,7 @@ class GatewayOperations:
         self.session_mcp_servers = SessionMcpServersOperations(requester)
         self.agent_mcp_servers = AgentMcpServersOperations(requester)
         self.me = MeOperations(requester)
+        self.users = UsersOperations(requester)
         self.notifications = NotificationsOperations(requester)
         self.inbox = InboxOperations(requester)
         self.tenant_settings = TenantSettingsOperations(requester)

@@ -7037,6 +7037,16 @@ class UsagePage(TypedDict):
     """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
+class UserName(TypedDict):
+    """The name under which a user is shown."""
+
+    userId: UserId
+    name: NotRequired[str]
+    """Name of the user's account at the gateway, up to 200 characters, or else their email address. Callers without `member:read` get only the part of another
+    user's address before the `@`. Absent if neither is known, or if the user has never been a member of the tenant.
+    """
+
+
 class WatchSessions(TypedDict):
     """Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state
     follows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,

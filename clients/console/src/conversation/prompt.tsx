@@ -1,0 +1,49 @@
+import type { JSX } from "preact";
+import { useMemo, useRef, useState } from "preact/hooks";
+import type { TurnStarted } from "#sdk";
+import { MediaView } from "../content/media.tsx";
+import { visibleText } from "../content/visible-text.tsx";
+import { identity } from "../gateway/client.ts";
+import { displayName } from "../gateway/names.ts";
+import { clockTime } from "../texts/format.ts";
+import { turnText as text } from "../texts/turn.ts";
+import { foldedPrompt } from "./folded-prompt.ts";
+
+/** A prompt with its author and files. A long one is folded. */
+export function Prompt({ start }: { start: TurnStarted }): JSX.Element {
+  const { userId, text: prompt, ts, attachments = [] } = start;
+  const [isOpen, setOpen] = useState(false);
+  const frame = useRef<HTMLDivElement>(null);
+  const folded = useMemo(() => foldedPrompt(prompt), [prompt]);
+  const name = displayName(userId);
+  const isOwn = userId === identity.value?.userId;
+  const toggle = () => {
+    // Otherwise the reader is left far below the folded prompt.
+    if (isOpen && (frame.current?.getBoundingClientRect().top ?? 0) < 0) frame.current?.scrollIntoView({ block: "start" });
+    setOpen(!isOpen);
+  };
+  return (
+    <div ref={frame} class="prompt">
+      <span class={`avatar ${isOwn ? "" : "of-other"}`} title={name} aria-hidden="true">
+        {/[\p{L}\p{N}]/u.exec(name)?.[0].toUpperCase()}
+      </span>
+      <div>
+        {!isOwn && <bdi class="author cut">{visibleText(name)}</bdi>}
+        <p dir="auto">{visibleText(folded === null || isOpen ? prompt : `${folded.excerpt} …`)}</p>
+        {folded !== null && (
+          <button type="button" class="quiet fold" aria-expanded={isOpen} onClick={toggle}>
+            {isOpen ? text.showLess : text.showAll(folded.lines, prompt.length)}
+          </button>
+        )}
+        {attachments.length > 0 && (
+          <div class="attached">
+            {attachments.map((media, index) => (
+              <MediaView key={index} media={media} description="" />
+            ))}
+          </div>
+        )}
+      </div>
+      <time>{clockTime(ts)}</time>
+    </div>
+  );
+}

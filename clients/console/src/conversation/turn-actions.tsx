@@ -1,0 +1,62 @@
+import type { ComponentChildren, JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { TurnEnding, TurnView } from "#sdk/view";
+import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { may } from "../gateway/client.ts";
+import { sessions } from "../gateway/sessions.ts";
+import { attempt } from "../page/problems.ts";
+import { open, route } from "../page/router.ts";
+import { text as general } from "../texts/en.ts";
+import { turnText as text } from "../texts/turn.ts";
+import { Link } from "../ui/link.tsx";
+
+interface TurnActionsProps {
+  readonly turn: TurnView;
+  readonly end: TurnEnding;
+  readonly onRewind: ((turn: TurnView) => void) | undefined;
+  /** Further actions. */
+  readonly children?: ComponentChildren;
+}
+
+/** The actions below a turn that has ended. */
+export function TurnActions({ turn, end, onRewind, children }: TurnActionsProps): JSX.Element {
+  return (
+    <span class="turn-actions">
+      {turn.files.length > 0 && (
+        <Link to={{ page: "changes", sessionId: end.sessionId, turnId: turn.id }} class="quiet" aria-label={text.changesOfTurn}>
+          {text.changes}
+        </Link>
+      )}
+      {may("session:create") && <ForkButton end={end} />}
+      {onRewind !== undefined && (
+        <button type="button" class="quiet" title={general.rewindWhy} onClick={() => onRewind(turn)}>
+          {general.rewind}
+        </button>
+      )}
+      {children}
+    </span>
+  );
+}
+
+function ForkButton({ end: { sessionId, seq } }: { end: TurnEnding }): JSX.Element {
+  const [isForking, setForking] = useState(false);
+  const fork = async () => {
+    setForking(true);
+    const original = sessions.peek()?.get(sessionId)?.session.name;
+    const name = original && [...text.forkOf(original)].slice(0, SCALARS.SessionName.maxLength).join("");
+    try {
+      const { rest } = await import("../gateway/rest.ts");
+      const { body } = await rest.sessions.fork({ sessionId, body: { seq, ...(name && { name }) } });
+      // Copying a large repository takes a while, in which the person may have left.
+      const shown = route.peek();
+      if ("sessionId" in shown && shown.sessionId === sessionId) open({ page: "conversation", sessionId: body.id });
+    } finally {
+      setForking(false);
+    }
+  };
+  return (
+    <button type="button" class="quiet" title={text.forkWhy} disabled={isForking} onClick={() => attempt(fork())}>
+      {isForking ? text.forking : text.fork}
+    </button>
+  );
+}
