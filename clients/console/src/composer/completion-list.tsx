@@ -21,7 +21,7 @@ interface CompletionListProps {
   readonly onChoose: (completion: Completion) => void;
 }
 
-/** Height that the list needs above the text field, in pixels. With less, it opens on the side with more room. */
+/** Height that the list needs below the text field, in pixels. With less, it opens on the side with more room. */
 const ROOM = 260;
 
 /** Completions beside the text field. */
@@ -29,7 +29,7 @@ export function CompletionList({ id, label, completions, active, note, onChoose 
   const frame = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const { top = 0, bottom = 0 } = frame.current?.parentElement?.getBoundingClientRect() ?? {};
-    frame.current?.toggleAttribute("data-below", top < ROOM && innerHeight - bottom > top);
+    frame.current?.toggleAttribute("data-below", innerHeight - bottom > Math.min(ROOM, top));
   }, []);
   useLayoutEffect(() => {
     document.getElementById(`${id}-${active}`)?.scrollIntoView({ block: "nearest" });
