@@ -79,7 +79,8 @@ function mapObjects(
   const { anyOf, items, properties, additionalProperties } = resolved(schema);
   if (anyOf !== undefined) return mapObjects(anyOf.find((option) => isOption(option, value)) ?? {}, value, type, replace);
   if (Array.isArray(value)) return value.map((item) => mapObjects(items ?? {}, item, type, replace));
-  if (!isRecord(value)) return value;
+  // A stream of bytes has no fields.
+  if (!isRecord(value) || Symbol.asyncIterator in value) return value;
   const others = typeof additionalProperties === "object" ? additionalProperties : {};
   const fields = Object.entries(value).map(([name, field]) => [
     name,
