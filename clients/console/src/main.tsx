@@ -68,7 +68,7 @@ const stop = client.on("state", async ({ state }) => {
     loadDialogs(),
     loadNotifications(),
     import("./files/changes.tsx"),
-    import("./files/file-page.tsx"),
+    import("./files/files-tab.tsx"),
     import("./requests/question-form.tsx"),
   ]).catch(() => undefined);
   followInbox().catch(() => undefined);

@@ -166,7 +166,12 @@ const Change = memo(({ sessionId, path, oldPath, from, to, size, isEarlierUnknow
       lines={lines}
       version={`${from} ${to}`}
       actions={
-        <Link to={{ page: "file", sessionId, path }} class="icon-button" aria-label={text.versionsOf(path)} title={text.versions}>
+        <Link
+          to={{ page: "file", sessionId, path, query: "?versions" }}
+          class="icon-button"
+          aria-label={text.versionsOf(path)}
+          title={text.versions}
+        >
           <Drawing node={RotateCcwClock} size={14} />
         </Link>
       }
@@ -204,7 +209,7 @@ function BinaryChange({ before, after }: { before: FileVersion | null; after: Fi
 }
 
 /** The reason why a version is not shown. */
-export function Problem({ error, size }: { error: Error; size: number }): JSX.Element {
+function Problem({ error, size }: { error: Error; size: number }): JSX.Element {
   const isTooLarge = error instanceof GatewayError && error.code === "FILE_TOO_LARGE";
   return <p class="soft padded">{isTooLarge ? text.tooLarge(bytes(size)) : error.message}</p>;
 }

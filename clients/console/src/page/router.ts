@@ -31,7 +31,8 @@ export function addressOf(target: Route): string {
 export function open(target: Route, replace = false, step = false): void {
   isStepping = step;
   const address = addressOf(target);
-  if (address !== location.pathname) history[replace ? "replaceState" : "pushState"](null, "", address);
+  const current = location.pathname + (target.query === undefined ? "" : location.search);
+  if (address !== current) history[replace ? "replaceState" : "pushState"](null, "", address);
   route.value = target;
 }
 

@@ -34,27 +34,9 @@ export interface PaneTab {
   readonly isOffered?: (session: Session) => boolean;
 }
 
-const FilePage = later(async () => (await import("../files/file-page.tsx")).FilePage);
-
 /** The tabs of the pane, in their order. */
 export const TABS: readonly PaneTab[] = [
   { page: "changes", name: text.changesTab, icon: FileDiff, Content: later(async () => (await import("../files/changes.tsx")).Changes) },
-  {
-    page: "file",
-    name: text.filesTab,
-    icon: FolderTree,
-    Content: ({ session, view, route }) =>
-      "path" in route ? (
-        <div class="pane-scroller">
-          <FilePage
-            key={route.path}
-            sessionId={session.id}
-            path={route.path}
-            newest={view.files.find(({ path }) => path === route.path)?.last.iteration ?? 0}
-          />
-        </div>
-      ) : null,
-  },
-
+  { page: "file", name: text.filesTab, icon: FolderTree, Content: later(async () => (await import("../files/files-tab.tsx")).FilesTab) },
   { page: "plan", name: text.plan, icon: ListChecks, Content: PlanTab },
 ];

@@ -1,6 +1,6 @@
 import { count, text } from "./en.ts";
 
-/** General texts, and those of the changes and the files of a session, which the first page does not load. */
+/** General texts, and those of the changes of a session, which the first page does not load. */
 export const changesText = {
   ...text,
   changedCount: (files: number) => count(files, "changed file", "changed files"),
@@ -14,16 +14,8 @@ export const changesText = {
   after: "After",
   earlierChanges: "Earlier turns of this long session are not loaded yet. They may have changed more files.",
   loadEarlier: "Load earlier turns",
-  quoteAnyLine: "Click a line number to write to the agent about the line",
   binaryFile: (size: string) => `This file is not text (${size}).`,
   tooLarge: (size: string) => `This file is too large to be shown (${size}).`,
   rewindTurn: "Rewind this turn",
-  restore: "Restore this version",
-  restored: (iteration: number) => `Version ${iteration} is the newest again.`,
-  fileIsDeleted: "This file is deleted. Restore a version to get it back.",
   versions: "Versions",
-  noVersions: "No version of this file is stored.",
-  whatToShow: "What to show",
-  content: "Content",
-  changedHere: "Changes",
 } as const;

@@ -1,0 +1,79 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import { Markdown } from "../content/markdown.tsx";
+import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
+import { quote } from "../page/drafts.ts";
+import { attempt } from "../page/problems.ts";
+import { filesText as text } from "../texts/files.ts";
+import { bytes } from "../texts/format.ts";
+import { PART_BYTES, type PresentContent } from "./load-content.ts";
+import { SourceView } from "./source-view.tsx";
+import type { WorkspaceFile } from "./workspace-file.ts";
+
+interface FileContentProps {
+  readonly file: WorkspaceFile;
+  readonly content: PresentContent;
+  /** Whether Markdown and SVG are shown as text. */
+  readonly isSource: boolean;
+  /** See `SourceView`. */
+  readonly line: number | undefined;
+  readonly target: object;
+  readonly canQuote: boolean;
+}
+
+export function isMarkdown(path: string): boolean {
+  return /\.(md|markdown)$/i.test(path);
+}
+
+/** The content of a file, in the form that suits its type. Nothing in it is run: HTML is shown as text, and SVG as an image. */
+export function FileContent({ file: { sessionId, path }, content, isSource, line, target, canQuote }: FileContentProps): JSX.Element {
+  const { size, image, isPart, text: decoded } = content;
+  if (image !== null && !isSource) return <ImageView key={image} source={image} path={path} size={size} />;
+  if (decoded === null) {
+    return (
+      <div class="file-note">
+        <p>{text.notShown(bytes(size))}</p>
+        <button type="button" class="button primary" onClick={() => attempt(downloadWorkspaceFile(sessionId, path))}>
+          {text.downloadFile}
+        </button>
+      </div>
+    );
+  }
+  if (isMarkdown(path) && !isSource && !isPart) {
+    return (
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus
+      <div class="file-body rendered" tabIndex={0}>
+        <Markdown text={decoded.text} sessionId={sessionId} path={path} />
+      </div>
+    );
+  }
+  return (
+    <>
+      {isPart && <p class="file-notice">{text.onlyBeginning(bytes(PART_BYTES), bytes(size))}</p>}
+      {decoded.encoding === "unknown" && <p class="file-notice">{text.unknownEncoding}</p>}
+      <SourceView
+        code={decoded.text}
+        path={path}
+        line={line}
+        target={target}
+        onQuote={canQuote ? (number, quoted) => quote(sessionId, path, number, quoted) : undefined}
+      />
+    </>
+  );
+}
+
+function ImageView({ source, path, size }: { source: string; path: string; size: number }): JSX.Element {
+  const [dimensions, setDimensions] = useState<string | null>("");
+  if (dimensions === null) return <p class="file-note">{text.brokenImage(bytes(size))}</p>;
+  return (
+    <figure class="file-image">
+      <img
+        src={source}
+        alt={path}
+        onLoad={({ currentTarget }) => setDimensions(`${currentTarget.naturalWidth} × ${currentTarget.naturalHeight} · `)}
+        onError={() => setDimensions(null)}
+      />
+      <figcaption class="soft">{dimensions + bytes(size)}</figcaption>
+    </figure>
+  );
+}

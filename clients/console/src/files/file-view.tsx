@@ -1,0 +1,124 @@
+import Download from "lucide/dist/esm/icons/download.mjs";
+import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import type { SessionView } from "#sdk/view";
+import { visibleText } from "../content/visible-text.tsx";
+import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
+import { attempt } from "../page/problems.ts";
+import { open } from "../page/router.ts";
+import { filesText as text } from "../texts/files.ts";
+import { Failure } from "../ui/failure.tsx";
+import { useAction } from "../ui/form.tsx";
+import { Drawing, Icon } from "../ui/icon.tsx";
+import { Link } from "../ui/link.tsx";
+import { Skeleton } from "../ui/status.tsx";
+import { Switch } from "../ui/switch.tsx";
+import { Editing } from "./editing.tsx";
+import { FileContent, isMarkdown } from "./file-content.tsx";
+import { nameOf } from "./tree-rows.ts";
+import { Versions } from "./versions.tsx";
+import type { WorkspaceFile } from "./workspace-file.ts";
+
+interface FileViewProps {
+  readonly file: WorkspaceFile;
+  readonly view: SessionView;
+  /** Query of the link that has opened the file. A new object for each such link. */
+  readonly query: URLSearchParams;
+  /** Whether the person may change the files of the session. */
+  readonly isChangeable: boolean;
+}
+
+type Mode = "content" | "source" | "versions";
+
+/** A file with its actions: its content, its versions, or its editor. */
+export function FileView({ file, view, query, isChangeable }: FileViewProps): JSX.Element {
+  const { sessionId, path } = file;
+  const [content, problem] = [file.content.value, file.problem.value];
+  const present = content?.kind === "file" ? content : null;
+  const line = Number.parseInt(query.get("line") ?? "", 10) || undefined;
+  const [chosen, setChosen] = useState<{ readonly mode: Mode; readonly query: URLSearchParams }>();
+  const hasPreview = present?.text != null && (present.image !== null || (isMarkdown(path) && !present.isPart));
+  const changed = view.files.find((one) => one.path === path);
+  const isDeleted = content?.kind === "missing" && changed !== undefined;
+  const linked = query.has("versions") || isDeleted ? "versions" : line === undefined ? "content" : "source";
+  const wanted = chosen?.query === query ? chosen.mode : linked;
+  const mode = wanted === "source" && !hasPreview ? "content" : wanted;
+  const isEditable = isChangeable && file.editable.value !== null;
+  useEffect(() => {
+    if (isEditable && query.has("edit")) file.beginEdit();
+  }, [query, content === null]);
+  const title = <Title sessionId={sessionId} path={path} />;
+  if (file.edit.value !== null) {
+    const close = () => {
+      file.setEdit(null);
+      if (query.has("edit")) open({ page: "file", sessionId, path, query: "" }, true);
+    };
+    return <Editing file={file} title={title} line={line} onClose={close} />;
+  }
+  const modes: Mode[] = hasPreview ? ["content", "source", "versions"] : ["content", "versions"];
+  return (
+    <section class="file-view" aria-label={path}>
+      <header class="file-bar">
+        {title}
+        <Switch
+          label={text.whatToShow}
+          value={mode}
+          choices={modes.map((value) => ({ value, name: value === "content" && hasPreview ? text.rendered : text.modes[value] }))}
+          onChange={(next) => setChosen({ mode: next, query })}
+        />
+        {isEditable && (
+          <button type="button" class="icon-button" aria-label={text.editFile} title={text.editFile} onClick={() => file.beginEdit()}>
+            <Icon name="edit" size={15} />
+          </button>
+        )}
+        {present !== null && <DownloadButton file={file} />}
+      </header>
+      {problem !== null && <Failure message={problem} onRetry={() => void file.reload()} />}
+      {mode === "versions" ? (
+        <Versions sessionId={sessionId} path={path} view={view} isDeleted={content?.kind === "missing"} isChangeable={isChangeable} />
+      ) : present !== null ? (
+        <FileContent file={file} content={present} isSource={mode === "source"} line={line} target={query} canQuote={isChangeable} />
+      ) : content !== null ? (
+        <p class="file-note">{text.missingFile}</p>
+      ) : (
+        problem === null && <Skeleton lines={8} />
+      )}
+    </section>
+  );
+}
+
+function Title({ sessionId, path }: { sessionId: string; path: string }): JSX.Element {
+  const name = nameOf(path);
+  return (
+    <div class="file-title">
+      <Link to={{ page: "file", sessionId }} class="icon-button to-tree" aria-label={text.allFiles} title={text.allFiles}>
+        <Icon name="back" />
+      </Link>
+      <h2 class="mono" title={path}>
+        <span class="soft cut">{visibleText(path.slice(0, -name.length))}</span>
+        <span class="cut">{visibleText(name)}</span>
+      </h2>
+    </div>
+  );
+}
+
+function DownloadButton({ file: { sessionId, path } }: { file: WorkspaceFile }): JSX.Element {
+  const { run, isBusy } = useAction();
+  const download = () => {
+    const saved = downloadWorkspaceFile(sessionId, path);
+    attempt(saved);
+    return saved;
+  };
+  return (
+    <button
+      type="button"
+      class="icon-button"
+      aria-label={text.downloadFile}
+      title={text.downloadFile}
+      aria-busy={isBusy}
+      onClick={() => isBusy || run(download)}
+    >
+      {isBusy ? <span class="dot working" /> : <Drawing node={Download} size={15} />}
+    </button>
+  );
+}
