@@ -7,6 +7,7 @@ import { client, may } from "../gateway/client.ts";
 import { usesMcp } from "../gateway/mcp-servers.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
+import type { Route } from "../page/routes.ts";
 import { isWide, waysSlot } from "../pane/layout.ts";
 import type { PaneState } from "../pane/use-pane.ts";
 import { paneText as text } from "../texts/pane.ts";
@@ -67,7 +68,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
       {isWide.value && <div key="ways" ref={offerSlot} class="header-ways" />}
       {(pane.isOpen ? pane.isCovering : changes > 0) && (
         <nav class="tabs" aria-label={text.pagesOfSession}>
-          <Link to={{ page: pane.isOpen ? "conversation" : "changes", sessionId }}>
+          <Link to={{ page: pane.isOpen ? "conversation" : "changes", sessionId } as Route}>
             {pane.isOpen ? text.conversation : `${text.changesTab} ${changes}`}
           </Link>
         </nav>

@@ -11,7 +11,9 @@ import { type Stored, stored } from "./stored.ts";
 export const editedComment = signal<string | null>(null);
 
 function storeOf(sessionId: string): Stored<readonly LineComment[]> {
-  return stored(`console.comments ${identity.value?.userId} ${sessionId}`, (json) => (Array.isArray(json) ? json.filter(isComment) : []));
+  return stored<readonly LineComment[]>(`console.comments ${identity.value?.userId} ${sessionId}`, (json) =>
+    Array.isArray(json) ? json.filter(isComment) : [],
+  );
 }
 
 function isComment(value: unknown): value is LineComment {
