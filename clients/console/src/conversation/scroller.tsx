@@ -6,8 +6,9 @@ import { Icon } from "../ui/icon.tsx";
 import type { ReadingPlace } from "./reading-place.ts";
 import { ScrollControl, type ScrollListeners } from "./scroll-control.ts";
 
-interface ScrollerProps extends Pick<ScrollListeners, "onStart" | "onFollow"> {
-  readonly sessionId: string;
+interface ScrollerProps extends Partial<Pick<ScrollListeners, "onStart" | "onFollow">> {
+  /** Session whose messages move the log to its end, and for which the place is kept. Absent for other logs. */
+  readonly sessionId?: string;
   readonly label: string;
   /** ID of the heading of a turn to move to; null to stay. */
   readonly shown: string | null;
@@ -15,9 +16,9 @@ interface ScrollerProps extends Pick<ScrollListeners, "onStart" | "onFollow"> {
 }
 
 /** Places at which the reader has left conversations, by session; null for the end. */
-const places = new Map<string, ReadingPlace | null>();
+const places = new Map<string | undefined, ReadingPlace | null>();
 
-/** A conversation that follows its end while it grows, from when the reader sends a message until they scroll up. */
+/** A log that follows its end while it grows, from when the reader sends a message until they scroll up. */
 export function Scroller(props: ScrollerProps): JSX.Element {
   const { sessionId, label, shown, children } = props;
   const current = useRef(props);
@@ -25,13 +26,13 @@ export function Scroller(props: ScrollerProps): JSX.Element {
   const log = useRef<HTMLDivElement>(null);
   const control = useRef<ScrollControl | null>(null);
   const [isBehind, setBehind] = useState(false);
-  const isSending = messageOf(sessionId).sending.value !== null;
+  const isSending = sessionId !== undefined && messageOf(sessionId).sending.value !== null;
 
   useLayoutEffect(() => {
     if (log.current === null) return;
     const started = new ScrollControl(log.current, places.get(sessionId) ?? null, {
-      onStart: (isMovedUp) => current.current.onStart(isMovedUp),
-      onFollow: (isFollowing) => current.current.onFollow(isFollowing),
+      onStart: (isMovedUp) => current.current.onStart?.(isMovedUp),
+      onFollow: (isFollowing) => current.current.onFollow?.(isFollowing),
       onBehind: setBehind,
     });
     control.current = started;
