@@ -1,4 +1,4 @@
-/** The element at the top of a log, and its position there. It can be found again after the log was drawn anew. */
+/** The element at the top of a log, and its position there. It can be found again after the log was redrawn. */
 export interface ReadingPlace {
   /** ID of the heading of the turn. */
   readonly headingId: string;

@@ -119,7 +119,7 @@ export class ScrollControl {
     else this.#listeners.onStart(true);
   }
 
-  /** Records the position, so that later moves can be told from it. */
+  /** Records the position, so that later moves can be detected. */
   #note(hasMoved: boolean): void {
     this.#last = stateOf(this.#log);
     if (hasMoved && !this.#isFollowing) this.#place = placeIn(this.#log);
