@@ -13,7 +13,7 @@ export interface ChatOptions {
   /** ID of the session to join, or a prefix of it; null if none is named. */
   sessionId: string | null;
   /** True to join the most recently used session. */
-  continues?: true;
+  continues?: boolean;
   /** Agent of a new session; null for the gateway's default. */
   agentType: string | null;
   name: string | null;

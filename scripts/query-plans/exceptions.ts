@@ -156,7 +156,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
   },
   {
     reason: "Sorts the rows whose random IDs have a prefix. Four characters select one of 65,536.",
-    statements: ["server/sessions/session-store.ts: WHERE 1 AND id >= ? AND id < ?"],
+    statements: ["server/sessions/session-store.ts: id >= ? AND id < ?"],
   },
   {
     reason: "Reads rows of which only a limited number, or those of a limited time, are kept.",
