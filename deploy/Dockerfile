@@ -5,10 +5,12 @@ WORKDIR /source
 COPY . .
 # Also compiles the gateway and the console to dist/.
 RUN npm ci
-# Keep only the packages that the gateway runs with, in the versions of the lock file. Of the optional ones, it needs the vector search.
-RUN mv node_modules/sqlite-vec-linux-* . \
+# Keep only the packages that the gateway runs with, in the versions of the lock file. Of the optional ones, it needs those for the vector search
+# and for terminals.
+RUN mv node_modules/sqlite-vec-linux-* node_modules/@lydell/node-pty-linux-* . \
   && npm ci --omit=dev --omit=optional --workspaces=false --ignore-scripts \
   && mv sqlite-vec-linux-* node_modules \
+  && mv node-pty-linux-* node_modules/@lydell \
   && find node_modules -type f \( -name '*.map' -o -name '*.d.ts' -o -name '*.d.mts' -o -name '*.d.cts' \) -delete
 
 FROM node:24-bookworm-slim

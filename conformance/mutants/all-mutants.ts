@@ -20,6 +20,7 @@ import { NETWORK_MUTANTS } from "./network-mutants.ts";
 import { NOTIFICATION_MUTANTS } from "./notification-mutants.ts";
 import { OUTLIVING_MUTANTS } from "./outliving-mutants.ts";
 import { OUTPUT_MUTANTS } from "./output-mutants.ts";
+import { PROCESS_MUTANTS } from "./process-mutants.ts";
 import { REGISTRATION_MUTANTS } from "./registration-mutants.ts";
 import { REST_MUTANTS } from "./rest-mutants.ts";
 import { ROOM_MUTANTS } from "./room-mutants.ts";
@@ -47,6 +48,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...FILE_VERSION_MUTANTS,
   ...CHECKPOINT_MUTANTS,
   ...ACTIVITY_MUTANTS,
+  ...PROCESS_MUTANTS,
   ...UPLOAD_MUTANTS,
   ...ACCESS_MUTANTS,
   ...BILLING_MUTANTS,

@@ -21,6 +21,9 @@ const MEMBERSHIP = /cluster\/(join|transfer)$/;
 /** Registering a repository needs a folder or server that exists, and begins to copy it. */
 const REGISTRATION = /^POST .*\/repositories$/;
 
+/** Starting a process runs its command, and only some sessions may. */
+const PROCESS_START = /^POST .*\/processes$/;
+
 /** Endpoints whose path has a signature, without which every request is rejected. */
 export const SIGNED = /\/links\//;
 
@@ -29,7 +32,7 @@ const LIFETIMES = /\/(expiresAt|ttlMs)$/;
 
 /** Returns true if a value at the limit of a field is always accepted and safe to send. */
 export function isLimitKnown(target: string, field: string): boolean {
-  if (RELATED.test(`${target} ${field}`) || SIGNED.test(target) || REGISTRATION.test(target)) return false;
+  if (RELATED.test(`${target} ${field}`) || SIGNED.test(target) || REGISTRATION.test(target) || PROCESS_START.test(target)) return false;
   return !GIVEN_BY_THE_SERVER.test(field) && !KNOWN_ONLY.test(`${target} ${field}`) && !MEMBERSHIP.test(target) && !LIFETIMES.test(field);
 }
 

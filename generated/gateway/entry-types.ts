@@ -65,6 +65,8 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "notification.read",
   "notification.all_read",
   "notification.closed",
+  "session.process_started",
+  "session.process_removed",
   "repository.created",
   "repository.changed",
   "repository.deleted",

@@ -9,6 +9,7 @@ import type {
   AnswerQuestion,
   ApprovalResolved,
   ArchiveSession,
+  AttachProcess,
   Authenticate,
   Authenticated,
   AutomationRun,
@@ -22,6 +23,7 @@ import type {
   ContextRestored,
   CreateSession,
   DeleteSession,
+  DetachProcess,
   Error,
   Events,
   FileChanged,
@@ -56,13 +58,16 @@ import type {
   Pong,
   ProcessExited,
   ProcessOutput,
+  ProcessScreen,
   ProcessStarted,
+  ProcessesUpdated,
   PullRequestUpdated,
   QuestionAnswered,
   QuestionRequested,
   QueueUpdated,
   ReadFile,
   RenameSession,
+  ResizeProcess,
   RestoreFile,
   RewindSession,
   RoomDeleted,
@@ -120,6 +125,7 @@ import type {
   WatchSessions,
   Welcome,
   WithdrawTurn,
+  WriteProcess,
 } from "./types.ts";
 
 /** Any message sent by a client. */
@@ -153,6 +159,10 @@ export type AnyClientMessage =
   | WithdrawTurn
   | SetMode
   | SetOption
+  | AttachProcess
+  | DetachProcess
+  | WriteProcess
+  | ResizeProcess
   | JoinRoom
   | LeaveRoom
   | SubscribeRoom
@@ -222,6 +232,8 @@ export type AnyServerEvent =
   | ProcessStarted
   | ProcessOutput
   | ProcessExited
+  | ProcessScreen
+  | ProcessesUpdated
   | AgentRetrying
   | AgentStarting
   | ContextRestored

@@ -6,11 +6,13 @@ import type {
   Ack,
   AnswerQuestion,
   ArchiveSession,
+  AttachProcess,
   Authenticate,
   Authenticated,
   ChangeQueuedTurn,
   CreateSession,
   DeleteSession,
+  DetachProcess,
   Events,
   FileContent,
   FileHistory,
@@ -32,6 +34,7 @@ import type {
   Pong,
   ReadFile,
   RenameSession,
+  ResizeProcess,
   RestoreFile,
   RewindSession,
   RoomJoined,
@@ -54,6 +57,7 @@ import type {
   UnwatchSessions,
   WatchSessions,
   WithdrawTurn,
+  WriteProcess,
 } from "./types.ts";
 
 /** `authenticate` after validation, with defaults filled in. */
@@ -142,6 +146,18 @@ export type SetModeReceived = SetMode;
 
 /** `set_option` after validation, with defaults filled in. */
 export type SetOptionReceived = SetOption;
+
+/** `attach_process` after validation, with defaults filled in. */
+export type AttachProcessReceived = AttachProcess;
+
+/** `detach_process` after validation, with defaults filled in. */
+export type DetachProcessReceived = DetachProcess;
+
+/** `write_process` after validation, with defaults filled in. */
+export type WriteProcessReceived = WriteProcess;
+
+/** `resize_process` after validation, with defaults filled in. */
+export type ResizeProcessReceived = ResizeProcess;
 
 /** `join_room` after validation, with defaults filled in. */
 export type JoinRoomReceived = JoinRoom;
@@ -329,6 +345,30 @@ export interface SettingsHandlers<Call> {
   readonly setOption: (message: SetOptionReceived, call: Call) => Promise<ReplyBody<Ack>>;
 }
 
+export interface ProcessesHandlers<Call> {
+  /**
+   * Subscribes to the screen of a process. A `process.screen` with `snapshot` follows the reply, also if the connection is attached already.
+   * Fails with `INVALID_STATE` unless the connection has joined the session, and with `NOT_FOUND` if the process does not exist. The
+   * subscription ends when the connection leaves the session, or its caller loses the permission.
+   */
+  readonly attachProcess: (message: AttachProcessReceived, call: Call) => Promise<ReplyBody<Ack>>;
+
+  /** Unsubscribes from the screen of a process. The process continues. Succeeds also if the connection is not attached. */
+  readonly detachProcess: (message: DetachProcessReceived, call: Call) => Promise<ReplyBody<Ack>>;
+
+  /**
+   * Sends keys or pasted text to the terminal of a process. The input is not stored. Fails with `INVALID_STATE` if the process has exited,
+   * or has left more than `processInputBytes` unread. Counts towards `processInputsPerWindow` instead of `messagesPerWindow`.
+   */
+  readonly writeProcess: (message: WriteProcessReceived, call: Call) => Promise<ReplyBody<Ack>>;
+
+  /**
+   * Changes the size of the terminal of a process, for all attached connections. Fails with `INVALID_STATE` if the process has exited. Counts
+   * towards `processInputsPerWindow` instead of `messagesPerWindow`.
+   */
+  readonly resizeProcess: (message: ResizeProcessReceived, call: Call) => Promise<ReplyBody<Ack>>;
+}
+
 export interface RoomsHandlers<Call> {
   /**
    * Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client
@@ -365,5 +405,6 @@ export interface Handlers<Call> {
   readonly members: MembersHandlers<Call>;
   readonly activity: ActivityHandlers<Call>;
   readonly settings: SettingsHandlers<Call>;
+  readonly processes: ProcessesHandlers<Call>;
   readonly rooms: RoomsHandlers<Call>;
 }

@@ -57,6 +57,10 @@ export type MessageType =
   | "withdraw_turn"
   | "set_mode"
   | "set_option"
+  | "attach_process"
+  | "detach_process"
+  | "write_process"
+  | "resize_process"
   | "join_room"
   | "leave_room"
   | "subscribe_room"
@@ -430,6 +434,54 @@ export const MESSAGES: Readonly<Record<MessageType, MessageRow>> = {
     reply: "ack",
     serializeReply: serializeAck,
     handle: (handlers, message, call) => handlers.settings.setOption(message as handler.SetOptionReceived, call),
+  },
+  attach_process: {
+    type: "attach_process",
+    validate: validators.AttachProcess,
+    permission: "session:write",
+    permissionWhen: null,
+    isPublic: false,
+    sessionScoped: true,
+    beforeAuthentication: false,
+    reply: "ack",
+    serializeReply: serializeAck,
+    handle: (handlers, message, call) => handlers.processes.attachProcess(message as handler.AttachProcessReceived, call),
+  },
+  detach_process: {
+    type: "detach_process",
+    validate: validators.DetachProcess,
+    permission: "session:write",
+    permissionWhen: null,
+    isPublic: false,
+    sessionScoped: true,
+    beforeAuthentication: false,
+    reply: "ack",
+    serializeReply: serializeAck,
+    handle: (handlers, message, call) => handlers.processes.detachProcess(message as handler.DetachProcessReceived, call),
+  },
+  write_process: {
+    type: "write_process",
+    validate: validators.WriteProcess,
+    permission: "session:write",
+    permissionWhen: null,
+    isPublic: false,
+    sessionScoped: true,
+    beforeAuthentication: false,
+    reply: "ack",
+    serializeReply: serializeAck,
+    handle: (handlers, message, call) => handlers.processes.writeProcess(message as handler.WriteProcessReceived, call),
+  },
+  resize_process: {
+    type: "resize_process",
+    validate: validators.ResizeProcess,
+    permission: "session:write",
+    permissionWhen: null,
+    isPublic: false,
+    sessionScoped: true,
+    beforeAuthentication: false,
+    reply: "ack",
+    serializeReply: serializeAck,
+    handle: (handlers, message, call) => handlers.processes.resizeProcess(message as handler.ResizeProcessReceived, call),
   },
   join_room: {
     type: "join_room",

@@ -134,6 +134,7 @@ import type {
   NewRoom,
   NewRoomEvent,
   NewSession,
+  NewSessionProcess,
   NewSessionPullRequest,
   NewSignInProvider,
   NewTenant,
@@ -149,6 +150,7 @@ import type {
   PlannedRuns,
   Preferences,
   PreferencesPatch,
+  ProcessId,
   Project,
   ProjectId,
   ProjectPage,
@@ -192,6 +194,8 @@ import type {
   SessionId,
   SessionPage,
   SessionPatch,
+  SessionProcess,
+  SessionProcessList,
   SessionPullRequest,
   Settings,
   SettingsPatch,
@@ -650,6 +654,32 @@ export interface SessionRewindsPreviewInput {
 }
 
 export type SessionRewindsPreviewResult = { status: 200; body: RewindPreview };
+
+export interface SessionProcessesListInput {
+  sessionId: SessionId;
+}
+
+export type SessionProcessesListResult = { status: 200; body: SessionProcessList };
+
+export interface SessionProcessesCreateInput {
+  sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  body: WithDefaults<NewSessionProcess, "columns" | "rows">;
+}
+
+export type SessionProcessesCreateResult = { status: 201; body: SessionProcess };
+
+export interface SessionProcessesDeleteInput {
+  sessionId: SessionId;
+  processId: ProcessId;
+}
+
+export type SessionProcessesDeleteResult = { status: 204 };
 
 export interface RepositoriesListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -2818,6 +2848,22 @@ export interface SessionRewindsOperations<Call> {
   readonly preview: (input: SessionRewindsPreviewInput, call: Call) => Promise<SessionRewindsPreviewResult>;
 }
 
+export interface SessionProcessesOperations<Call> {
+  /** Lists the processes of a session, including those that have exited. */
+  readonly list: (input: SessionProcessesListInput, call: Call) => Promise<SessionProcessesListResult>;
+
+  /**
+   * Starts a shell or a command on a terminal, in the workspace and the sandbox of the session. Use `attach_process` on `/ws` to see it.
+   * It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, when its user loses the
+   * permission, and after `processIdle`. Without a sandbox, fails with `FORBIDDEN` unless the gateway is in development mode or the session's
+   * agent runs commands. Fails with `INVALID_STATE` beyond `sessionProcesses` or `tenantProcesses`.
+   */
+  readonly create: (input: SessionProcessesCreateInput, call: Call) => Promise<SessionProcessesCreateResult>;
+
+  /** Ends a process as if its terminal were closed, and removes it from the list. */
+  readonly delete: (input: SessionProcessesDeleteInput, call: Call) => Promise<SessionProcessesDeleteResult>;
+}
+
 export interface RepositoriesOperations<Call> {
   /** Lists the tenant's repositories, newest first. */
   readonly list: (input: RepositoriesListInput, call: Call) => Promise<RepositoriesListResult>;
@@ -3757,6 +3803,7 @@ export interface Operations<Call> {
   readonly sessionSettings: SessionSettingsOperations<Call>;
   readonly sessionFiles: SessionFilesOperations<Call>;
   readonly sessionRewinds: SessionRewindsOperations<Call>;
+  readonly sessionProcesses: SessionProcessesOperations<Call>;
   readonly repositories: RepositoriesOperations<Call>;
   readonly folders: FoldersOperations<Call>;
   readonly sessionChanges: SessionChangesOperations<Call>;

@@ -148,7 +148,7 @@ export const ROLE_DESCRIPTIONS: Readonly<Record<Role, string>> = {
 export const PERMISSION_DESCRIPTIONS: Readonly<Record<Permission, string>> = {
   "session:create": "Create and fork sessions.",
   "session:read": "Read sessions, their events and their files.",
-  "session:write": "Change sessions, run and stop turns, and answer questions.",
+  "session:write": "Change sessions, run and stop turns, answer questions, and use terminals.",
   "session:delete": "Delete sessions.",
   "session:archive": "Archive and unarchive sessions.",
   "session:steer": "Send guidance to a running turn.",

@@ -183,7 +183,9 @@ import type {
   ProblemDetails,
   ProcessExited,
   ProcessOutput,
+  ProcessScreen,
   ProcessStarted,
+  ProcessesUpdated,
   Project,
   ProjectPage,
   PullRequestCheck,
@@ -255,6 +257,8 @@ import type {
   SessionOption,
   SessionOptionChoice,
   SessionPage,
+  SessionProcess,
+  SessionProcessList,
   SessionPullRequest,
   SessionRepository,
   SessionRewound,
@@ -450,6 +454,16 @@ export function serializeActivitySynced(_value: Untyped<ActivitySynced>): string
 
 export function serializeTurnQueued(value: Untyped<TurnQueued>): string {
   return "{\"type\":\"turn_queued\",\"sessionId\":\"" + value.sessionId + "\",\"turn\":" + serializeQueuedTurn(value.turn) + ",\"position\":" + jsonNumber(value.position) + "}";
+}
+
+export function serializeProcessScreen(value: Untyped<ProcessScreen>): string {
+  let json = "{\"type\":\"process.screen\",\"sessionId\":\"" + value.sessionId + "\",\"processId\":\"" + value.processId + "\",\"data\":" + JSON.stringify(value.data) + ",\"columns\":" + jsonNumber(value.columns) + ",\"rows\":" + jsonNumber(value.rows);
+  if (value.snapshot !== undefined) json += ",\"snapshot\":" + value.snapshot;
+  return json + "}";
+}
+
+export function serializeProcessesUpdated(value: Untyped<ProcessesUpdated>): string {
+  return "{\"type\":\"processes.updated\",\"sessionId\":\"" + value.sessionId + "\",\"processes\":" + `[${value.processes.map(serializeSessionProcess).join(",")}]` + "}";
 }
 
 export function serializeHistory(value: Untyped<History>): string {
@@ -656,6 +670,17 @@ export function serializeFileIterationPage(value: FileIterationPage): string {
 export function serializeRewindPreview(value: RewindPreview): string {
   let json = "{\"deleted\":" + serializeAffectedFiles(value.deleted) + ",\"restored\":" + serializeAffectedFiles(value.restored) + ",\"left\":" + serializeAffectedFiles(value.left) + ",\"commits\":" + `[${value.commits.map(serializeCommitSummary).join(",")}]` + ",\"deliveredCommits\":" + (JSON.stringify(value.deliveredCommits) ?? "null");
   if (value.branch !== undefined) json += ",\"branch\":" + JSON.stringify(value.branch);
+  return json + "}";
+}
+
+export function serializeSessionProcessList(value: SessionProcessList): string {
+  return "{\"items\":" + `[${value.items.map(serializeSessionProcess).join(",")}]` + "}";
+}
+
+export function serializeSessionProcess(value: SessionProcess): string {
+  let json = "{\"id\":\"" + value.id + "\",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":" + jsonNumber(value.createdAt);
+  if (value.command !== undefined) json += ",\"command\":" + JSON.stringify(value.command);
+  if (value.exitCode !== undefined) json += ",\"exitCode\":" + (value.exitCode === null ? "null" : jsonNumber(value.exitCode));
   return json + "}";
 }
 

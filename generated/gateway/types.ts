@@ -977,6 +977,19 @@ export interface ArchivedSkill {
   createdBy: UserId;
 }
 
+/**
+ * Subscribes to the screen of a process. A `process.screen` with `snapshot` follows the reply, also if the connection is attached already.
+ * Fails with `INVALID_STATE` unless the connection has joined the session, and with `NOT_FOUND` if the process does not exist. The
+ * subscription ends when the connection leaves the session, or its caller loses the permission.
+ */
+export interface AttachProcess {
+  type: "attach_process";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  sessionId: SessionId;
+  processId: ProcessId;
+}
+
 /** A file sent with a prompt. */
 export type Attachment = InlineAttachment | FileAttachment;
 
@@ -1938,6 +1951,15 @@ export interface DependencyCheck {
   reason?: ErrorMessage;
 }
 
+/** Unsubscribes from the screen of a process. The process continues. Succeeds also if the connection is not attached. */
+export interface DetachProcess {
+  type: "detach_process";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  sessionId: SessionId;
+  processId: ProcessId;
+}
+
 /** A device of the caller. Stored as the entry `device` in the device's configuration scope. */
 export interface Device {
   /** Device ID, chosen by the client. */
@@ -2594,7 +2616,7 @@ export interface Fork {
 }
 
 /** Messages of an agent host to its gateway. */
-export type FromAgentHost = HostHello | HostInput | HostCall | HostAbort | HostResult | HostWarning | HostHealth;
+export type FromAgentHost = HostHello | HostInput | HostCall | HostAbort | HostResult | HostWarning | HostHealth | HostedProcesses | HostedScreen | HostProcessResult;
 
 /** Something that a gateway owns. A session that nobody has used for a minute has no owner. */
 export interface GatewayClaim {
@@ -3014,6 +3036,10 @@ export interface HostHello {
   agents: HostedAgent[];
   /** Whether the host gives agents their sandbox and their private home. Hosts of earlier versions leave it out, and get no new agents. */
   canIsolate?: boolean;
+  /** Version of the host's program. Hosts of earlier versions leave it out. */
+  version?: string;
+  /** Processes that wait for a gateway. Hosts of earlier versions leave it out, and get no processes. */
+  processes?: HostedProcesses[];
 }
 
 /** A report of an agent, which changes the state of its session. */
@@ -3045,6 +3071,30 @@ export interface HostPermit {
   monotonic: number;
   /** Unix time in milliseconds. */
   wall: number;
+}
+
+/** A call about the processes of a session. The host answers with a `process_result` that has the same `id`. */
+export interface HostProcessCall {
+  type: "process_call";
+  /** Session of the agent. */
+  sessionId: SessionId;
+  /** Unique among these calls of a connection. */
+  id: number;
+  /** Method that the host runs, for example `write`. */
+  method: string;
+  /** Arguments of the method. */
+  args: unknown[];
+}
+
+/** The result of a `process_call`. */
+export interface HostProcessResult {
+  type: "process_result";
+  /** Session of the agent. */
+  sessionId: SessionId;
+  /** ID of the call. */
+  id: number;
+  /** Value or error. */
+  outcome: HostOutcome;
 }
 
 /** The result of a call. */
@@ -3105,6 +3155,28 @@ export interface HostedAgent {
   steered: number;
   /** IDs of its questions and permission requests that have no answer. */
   asking: string[];
+}
+
+/** The processes of a session. Sent whenever one starts, exits or is removed. */
+export interface HostedProcesses {
+  type: "processes";
+  /** Session of the agent. */
+  sessionId: SessionId;
+  /** Tenant of the session. */
+  tenantId: string;
+  /** Digest of the agent's entry and the variables that it names, as the host has them. */
+  entry: string;
+  /** The processes, oldest first. */
+  items: SessionProcess[];
+}
+
+/** Output of a process, or a snapshot of its screen. */
+export interface HostedScreen {
+  type: "screen";
+  /** Session of the agent. */
+  sessionId: SessionId;
+  processId: ProcessId;
+  update: ScreenUpdate;
 }
 
 /** Authenticated identity of a connection. */
@@ -3751,6 +3823,14 @@ export interface JournalData {
   "notification.closed": {
     /** Identifies the notifications: for a request of an agent, its `requestId`. */
     key: string;
+  };
+  /** A user opened a terminal, or the agent started a command in the background. */
+  "session.process_started": {
+    processId: ProcessId;
+  };
+  /** A user closed a terminal. */
+  "session.process_removed": {
+    processId: ProcessId;
   };
   /** A repository was registered. */
   "repository.created": {
@@ -4626,6 +4706,14 @@ export interface NewSession {
   mcpServers?: Record<string, McpServerConfig>;
 }
 
+/** Request body for starting a process. */
+export interface NewSessionProcess {
+  /** Command for the shell, on one line. By default the shell is interactive. */
+  command?: string;
+  columns?: TerminalColumns;
+  rows?: TerminalRows;
+}
+
 /** Request body for creating a pull request from the workspace of a session. */
 export interface NewSessionPullRequest {
   title: GithubTitle;
@@ -5018,6 +5106,25 @@ export interface ProcessOutput {
   data: string;
 }
 
+/**
+ * Output of a process, sent to the connections that are attached to it. It is not part of the event log. A connection that reads too slowly
+ * receives a new snapshot in place of the output that it has missed. The gateway answers the queries for the terminal's attributes, modes and
+ * cursor position, so clients must not.
+ */
+export interface ProcessScreen {
+  type: "process.screen";
+  sessionId: SessionId;
+  processId: ProcessId;
+  /** Output with the escape sequences of xterm. Empty if only the size has changed. */
+  data: string;
+  /** Width for which the output was written. */
+  columns: TerminalColumns;
+  /** Height for which the output was written. */
+  rows: TerminalRows;
+  /** True if `data` draws the whole screen and its scrollback. Reset the terminal before writing it. */
+  snapshot?: boolean;
+}
+
 /** The gateway has started a command in the workspace. */
 export interface ProcessStarted {
   type: "process.started";
@@ -5030,6 +5137,14 @@ export interface ProcessStarted {
   purpose: string | "setup";
   /** The command line. */
   command: string;
+}
+
+/** A process of a session has started, exited or been removed. Sent to the connections that have joined the session and may use its processes. */
+export interface ProcessesUpdated {
+  type: "processes.updated";
+  sessionId: SessionId;
+  /** All processes of the session, oldest first. */
+  processes: SessionProcess[];
 }
 
 /** A project groups sessions. Stored as the entry `project` in the project's configuration scope. */
@@ -5476,6 +5591,20 @@ export interface RequestData {
 
 /** ID of a question or permission request from an agent. Unique within the session. */
 export type RequestId = string;
+
+/**
+ * Changes the size of the terminal of a process, for all attached connections. Fails with `INVALID_STATE` if the process has exited. Counts
+ * towards `processInputsPerWindow` instead of `messagesPerWindow`.
+ */
+export interface ResizeProcess {
+  type: "resize_process";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  sessionId: SessionId;
+  processId: ProcessId;
+  columns: TerminalColumns;
+  rows: TerminalRows;
+}
 
 /**
  * Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails
@@ -6079,6 +6208,18 @@ export interface ScheduleTrigger {
   timeZone: TimeZone;
 }
 
+/** A change of the screen of a terminal. */
+export interface ScreenUpdate {
+  /** Output with the escape sequences of xterm. Empty if only the size has changed. */
+  data: string;
+  /** Width for which the output was written. */
+  columns: TerminalColumns;
+  /** Height for which the output was written. */
+  rows: TerminalRows;
+  /** True if `data` draws the whole screen and its scrollback. Reset the terminal before writing it. */
+  snapshot?: boolean;
+}
+
 /** Numbers of the results by the values of their fields. Each list has the 20 most frequent values, the most frequent first. */
 export interface SearchFacets {
   /** Kinds of the results. */
@@ -6370,6 +6511,25 @@ export interface SessionPatch {
   projectId?: ProjectId | null;
   /** Custom data of the client. Replaces the previous data as a whole. */
   metadata?: Record<string, unknown>;
+}
+
+/** A shell or command that runs on a terminal in the workspace of a session. */
+export interface SessionProcess {
+  id: ProcessId;
+  /** The command line. Absent for an interactive shell. */
+  command?: string;
+  /** User who started it, or in whose turn the agent did. */
+  createdBy: UserId;
+  /** Time of its start. */
+  createdAt: UnixMillis;
+  /** Absent while it runs. 128 and the number of the signal if one ended it; null if its terminal or sandbox was killed. */
+  exitCode?: number | null;
+}
+
+/** The processes of a session. */
+export interface SessionProcessList {
+  /** At most `sessionProcesses` processes, oldest first. */
+  items: SessionProcess[];
 }
 
 /** The pull request of a session. GitLab calls it a merge request. */
@@ -7044,6 +7204,9 @@ export interface TerminalBlock {
   terminalId: string;
 }
 
+/** Width of a terminal, in characters. */
+export type TerminalColumns = number;
+
 /** The command of a terminal ended. */
 export interface TerminalComplete {
   type: "terminal.complete";
@@ -7061,6 +7224,9 @@ export interface TerminalComplete {
   /** Name of the signal that ended the command, for example `SIGKILL`. */
   signal?: string;
 }
+
+/** Height of a terminal, in lines. */
+export type TerminalRows = number;
 
 /** A chunk of terminal output. */
 export interface TerminalStream {
@@ -7155,7 +7321,7 @@ export type TimeZone = string;
 export type TimeoutMinutes = number;
 
 /** Messages of a gateway to its agent host. */
-export type ToAgentHost = StartHostedAgent | HostCommand | HostCall | HostResult | HostTaken | HostCommitted | HostClient | ResumeHostedAgent | DiscardHostedAgent | EndHost | HostPermit;
+export type ToAgentHost = StartHostedAgent | HostCommand | HostCall | HostResult | HostTaken | HostCommitted | HostClient | ResumeHostedAgent | DiscardHostedAgent | EndHost | HostPermit | HostProcessCall;
 
 /** Price of tokens in credits. */
 export interface TokenPricing {
@@ -7932,3 +8098,17 @@ export interface WithdrawTurn {
  * path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
  */
 export type WorkspacePath = string;
+
+/**
+ * Sends keys or pasted text to the terminal of a process. The input is not stored. Fails with `INVALID_STATE` if the process has exited,
+ * or has left more than `processInputBytes` unread. Counts towards `processInputsPerWindow` instead of `messagesPerWindow`.
+ */
+export interface WriteProcess {
+  type: "write_process";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  sessionId: SessionId;
+  processId: ProcessId;
+  /** The input, with the escape sequences of xterm. Enter is a carriage return. */
+  data: string;
+}

@@ -28,9 +28,9 @@ export class GatewayClient {
     return client;
   }
 
-  /** Waits for the next event of a type. */
-  event(type: string): Promise<Event> {
-    return this.#matching((event) => event.type === type);
+  /** Waits for the next event of a type that meets a condition. */
+  event(type: string, matches: (event: Event) => boolean = () => true): Promise<Event> {
+    return this.#matching((event) => event.type === type && matches(event));
   }
 
   /** Sends a message and waits for its reply. */

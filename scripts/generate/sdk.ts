@@ -13,7 +13,15 @@ const FOLDER = "clients/typescript/src/generated";
 const PARAGRAPH_BREAK = "scripts/generate/runtime/paragraph-break.ts";
 
 /** Limits that the client checks or uses itself. Others are omitted to keep the SDK small. */
-const CLIENT_LIMITS = ["frameBytes", "messagesPerWindow", "triggersPerWindow", "messageWindow", "heartbeatInterval", "acpFrameBytes"];
+const CLIENT_LIMITS = [
+  "frameBytes",
+  "messagesPerWindow",
+  "triggersPerWindow",
+  "processInputsPerWindow",
+  "messageWindow",
+  "heartbeatInterval",
+  "acpFrameBytes",
+];
 
 /** Types of data that other types do not refer to: in errors, and in the journal's entries. */
 const DATA_TYPES = ["AcpErrorData", "ProblemDetails", "JournalData", "PushMessage", "WebhookNotification"];

@@ -5,3 +5,4 @@
 
 export { searchModule as search } from "../features/search/search-module.ts";
 export { webhooksModule as webhooks } from "../features/webhooks/webhooks-module.ts";
+export { processesModule as processes } from "../sessions/processes/processes-module.ts";

@@ -23,7 +23,7 @@ export interface SuccessionOptions {
 /** The things that a gateway has from the last one on its data folder. */
 export interface InheritedState {
   readonly hosts: GuardedHosts;
-  /** Of the sessions that have an agent in an agent host. */
+  /** Of the sessions that have an agent or processes in an agent host. */
   readonly claims: readonly Claim[];
 }
 
@@ -40,7 +40,7 @@ export async function succeedFormer({ id, config, dataDir, query, membership }: 
   const sockets = new HostSockets(dataDir);
   const links = await holdHosts(sockets, formerLineage);
   try {
-    const keys = [...links.values()].flatMap(({ former }) => [...former.keys()].map(sessionKey));
+    const keys = [...new Set([...links.values()].flatMap(workOf).map(({ sessionId }) => sessionKey(sessionId)))];
     // Kills also the agent hosts that have lost their socket.
     const spared = keys.length === 0 ? [] : [...links.keys()].map((name) => hostMarker(formerLineage, name));
     if (formerId !== id) killProcessesOf(hostMarker(formerLineage), spared);
@@ -49,7 +49,7 @@ export async function succeedFormer({ id, config, dataDir, query, membership }: 
     const claims = await query<Claim>('SELECT key, tenant_id AS "tenantId" FROM claims WHERE owner = $1', [id]);
     const owned = new Set(claims.map(sessionOf));
     for (const [name, link] of links) {
-      if (mayContinue([...link.former.values()], owned)) {
+      if (mayContinue(workOf(link), owned)) {
         for (const sessionId of link.former.keys()) if (!owned.has(sessionId)) link.discard(sessionId);
         continue;
       }
@@ -63,6 +63,11 @@ export async function succeedFormer({ id, config, dataDir, query, membership }: 
     for (const link of links.values()) link.leave();
     throw error;
   }
+}
+
+/** Returns an item for each agent of a host, and for each session with processes. */
+function workOf({ former, processes }: HostLink): { sessionId: string; isRunning?: boolean }[] {
+  return [...former.values(), ...processes.sessions.values()];
 }
 
 /** Connects to the agent hosts, which then hold their agents. Kills the agents of those that do not answer. */

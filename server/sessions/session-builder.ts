@@ -2,6 +2,7 @@ import { mkdir } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import type { DurableEvent } from "../../generated/gateway/types.ts";
 import type { AgentCatalogue } from "../agents/catalogue.ts";
+import type { BackgroundResult } from "../agents/runtime/agent-runtime.ts";
 import type { TurnCredits } from "../billing/turn-charges.ts";
 import type { Logger } from "../core/observability/logger.ts";
 import type { OpenTurns } from "../core/storage/session-database.ts";
@@ -33,7 +34,7 @@ export interface SessionBuilderOptions {
   catalogue: AgentCatalogue;
   provisions: Pick<Provisions, "collect">;
   checkpoints: Pick<Checkpoints, "beforeTurn" | "afterTurn" | "stop">;
-  hosts: Pick<AgentHosts, "own" | "take" | "has" | "discard" | "podium">;
+  hosts: Pick<AgentHosts, "own" | "take" | "has" | "discard" | "podium" | "endProcesses" | "processesOf">;
   creditsFor: (record: SessionRecord, tenantId: string) => TurnCredits;
   now: () => number;
   /** See `SessionRuntimeOptions.onTurn`. */
@@ -52,6 +53,8 @@ export class SessionBuilder {
   #isDraining = false;
   /** Receives the titles that agents report. */
   onTitle: ((title: string, session: SessionRuntime, tenantId: string) => void) | undefined;
+  /** See `RemoteDriverOptions.startInBackground`. */
+  onBackgroundCommand: ((session: SessionRuntime, processId: string, command: string) => Promise<BackgroundResult>) | undefined;
 
   constructor(options: SessionBuilderOptions) {
     this.#options = options;
@@ -74,6 +77,7 @@ export class SessionBuilder {
     const entry = catalogue.outliving(record.agentType);
     const logger = this.#options.logger.child({ tenantId, sessionId: record.id });
     const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns, project: record });
+    const startInBackground = async (processId: string, command: string) => this.onBackgroundCommand?.(runtime, processId, command);
     const runtime: SessionRuntime = new SessionRuntime({
       record,
       log,
@@ -81,6 +85,7 @@ export class SessionBuilder {
       openTurns,
       readLastEvent: isNew ? undefined : (type) => this.#lastEvent(record.id, type),
       findTurn: isNew ? undefined : (clientTurnId) => this.#findTurn(record.id, clientTurnId),
+      endProcesses: () => hosts.endProcesses(record.id),
       credits: creditsFor(record, tenantId),
       onTurn: (turnId) => {
         files.noteTurnStart();
@@ -89,7 +94,9 @@ export class SessionBuilder {
       checkpoints: {
         beforeTurn: (turn, stop) => {
           const taken = checkpoints.beforeTurn(tenantId, runtime, turn, stop);
-          if (record.inPlaceFolder === null || turn.startedBy === "agent") return taken;
+          const hasProcesses = hosts.processesOf(record.id) !== undefined;
+          if ((record.inPlaceFolder === null && !hasProcesses && !runtime.hadProcesses) || turn.startedBy === "agent") return taken;
+          runtime.hadProcesses = hasProcesses;
           const stored = files.captureUsersEdits(stop).catch((error: unknown) => logger.warn({ error }, "storing the user's edits failed"));
           return Promise.all([taken, stored]).then(() => undefined);
         },
@@ -103,7 +110,7 @@ export class SessionBuilder {
       now,
       attachments: this.#attachments(tenantId, record.id, logger),
       storeScope: (credentialScope) => storage.transact({ kind: "registry", tenantId }, [setSessionFields(record.id, { credentialScope })]),
-      hosting: entry === null ? null : { hosts, entry, conversation: new EarlierConversation(storage, record.id) },
+      hosting: entry === null ? null : { hosts, entry, startInBackground, conversation: new EarlierConversation(storage, record.id) },
       driver: {
         agent: catalogue.driven(record.agentType),
         files,

@@ -42,6 +42,11 @@ export class SessionDirectory {
     this.#builder.onTitle = listener;
   }
 
+  /** Sets the function that starts the commands which agents run in the background. */
+  onBackgroundCommand(listener: SessionBuilder["onBackgroundCommand"]): void {
+    this.#builder.onBackgroundCommand = listener;
+  }
+
   /** Sets the function that completes the loading of a session. It must not look up that session. */
   onLoaded(listener: SessionLoader["onLoaded"]): void {
     this.#loader.onLoaded = listener;

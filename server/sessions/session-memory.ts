@@ -85,7 +85,7 @@ export class SessionMemory {
     if (this.#options.owners !== undefined) await this.change(tenantId, sessionId, () => this.#leave(tenantId, sessionId, loaded));
   }
 
-  /** Ends the agent of a drained session in which no turn runs, and releases the session. */
+  /** Ends the agent and the terminals of a drained session in which no turn runs, and releases the session. */
   async handOver(session: SessionRuntime): Promise<void> {
     const { tenantId, id } = session.log;
     const until = performance.now() + REQUESTS_MS;
@@ -94,6 +94,7 @@ export class SessionMemory {
     while (session.runningRequests > 0 && performance.now() < until);
     return this.change(tenantId, id, async () => {
       await session.close(session.state.closing ?? "shutdown");
+      await session.endProcesses();
       // A request that found the session earlier may still write.
       while (!session.isSettled) await delay(SETTLE_MS, undefined, { ref: false });
       await this.#options.log.flush();

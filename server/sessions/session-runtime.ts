@@ -58,7 +58,9 @@ export interface SessionRuntimeOptions {
   /** See `Checkpoints`. */
   checkpoints: Pick<EffectRunnerOptions, "beforeTurn"> & { afterTurn(stop: AbortSignal): Promise<void>; stop(): Promise<void> };
   /** Access to the agent hosts; null for agents that end with the gateway. */
-  hosting: Pick<RemoteDriverOptions, "hosts" | "entry" | "conversation"> | null;
+  hosting: Pick<RemoteDriverOptions, "hosts" | "entry" | "conversation" | "startInBackground"> | null;
+  /** See `AgentHosts.endProcesses`. */
+  endProcesses: () => Promise<void>;
   credits: TurnCredits;
   onLimitExceeded: SessionLoopOptions["onLimitExceeded"];
   /** Called when the activity of the session has changed. */
@@ -89,6 +91,8 @@ export class SessionRuntime {
   deletion: Promise<void> | null = null;
   /** Resolves when the events of `recover` are committed, or delayed by a full disk. Null from then on, and if there are none. */
   recovering: Promise<void> | null = null;
+  /** Whether a terminal may have changed files since the last turn has begun. */
+  hadProcesses = false;
   readonly #options: SessionRuntimeOptions;
   readonly #driver: SessionDriver;
   readonly #projection: SessionProjection;
@@ -398,6 +402,13 @@ export class SessionRuntime {
     this.#loop.dispatch({ kind: "close", reason });
     while (!isDown(this.#loop.state)) await this.#loop.nextStatusChange();
     if (reason !== "rewound") await this.#options.checkpoints.stop();
+    // A change of settings closes the session as a rewind does, and the next gateway may continue after a shutdown.
+    if (reason !== "rewound" && reason !== "shutdown") await this.endProcesses();
+  }
+
+  /** Ends the terminals of the session. Never rejects. */
+  endProcesses(): Promise<void> {
+    return this.#options.endProcesses();
   }
 
   /** Starts no further turn. Queued turns wait for the next gateway. */

@@ -23,6 +23,7 @@ const VALID: Readonly<Record<string, Message>> = {
   list_sessions: { includeArchived: true, projectId: randomUUID(), query: "name", cwd: "/somewhere", limit: 10, cursor: "W10" },
   create_session: {
     agentType: "echo",
+    branchHint: "Fix it",
     name: "A name",
     projectId: randomUUID(),
     metadata: { a: [1] },
@@ -65,6 +66,10 @@ const VALID: Readonly<Record<string, Message>> = {
   trigger: { roomId: "lobby", event: "message", data: "a", meta: { a: 1 }, clientEventId: "mine" },
   change_queued_turn: { sessionId: SESSION, turnId: randomUUID(), text: "go", position: 1 },
   withdraw_turn: { sessionId: SESSION, turnId: randomUUID() },
+  attach_process: { sessionId: SESSION, processId: randomUUID() },
+  detach_process: { sessionId: SESSION, processId: randomUUID() },
+  write_process: { sessionId: SESSION, processId: randomUUID(), data: "a" },
+  resize_process: { sessionId: SESSION, processId: randomUUID(), columns: 80, rows: 24 },
   set_mode: { sessionId: SESSION, modeId: "auto" },
   set_option: { sessionId: SESSION, optionId: "model", value: "large" },
 };
@@ -121,7 +126,7 @@ test("a valid value is written down for every field of every message", () => {
     Object.keys(definition(model).properties ?? {}).filter((name) => name !== "type" && name !== "ref" && !(name in (VALID[type] ?? {}))),
   );
   expect(missing).toEqual([]);
-  expect(GATEWAY.messages).toHaveLength(33);
+  expect(GATEWAY.messages).toHaveLength(37);
 });
 
 test("whatever breaks a rule of a message gets one error that names the field, and changes nothing", async () => {
@@ -199,6 +204,9 @@ const ABOUT_NOTHING: Readonly<Record<string, ErrorCode>> = {
   rewind_session: "NOT_FOUND",
   change_queued_turn: "TURN_NOT_QUEUED",
   withdraw_turn: "TURN_NOT_QUEUED",
+  attach_process: "NOT_FOUND",
+  write_process: "NOT_FOUND",
+  resize_process: "NOT_FOUND",
   set_mode: "INVALID_MESSAGE",
   join_room: "ROOM_NOT_FOUND",
   subscribe_room: "ROOM_NOT_FOUND",

@@ -275,6 +275,27 @@ enum Limit {
   /** Maximum number of rooms that a connection can join at the same time. */
   @unit("rooms") joinedRooms: 1000,
 
+  /** Maximum number of `write_process` and `resize_process` messages on a connection within `messageWindow`. */
+  @unit("messages") processInputsPerWindow: 2000,
+
+  /** Maximum number of processes of a session. A new one replaces the oldest that has exited. */
+  @unit("processes") sessionProcesses: 8,
+
+  /** Maximum number of running processes in all sessions of a tenant, on each gateway. */
+  @unit("processes") tenantProcesses: 64,
+
+  /** Time without an attached connection or a turn after which the processes of a session end. */
+  @unit("ms") processIdle: 1800000,
+
+  /** Maximum rate at which the output of a process is read. A faster process blocks. */
+  @unit("bytes/s") processOutputRate: 1048576,
+
+  /** Amount of unread input from which `write_process` is rejected. */
+  @unit("bytes") processInputBytes: 1048576,
+
+  /** Maximum number of lines above the screen in the snapshot of a terminal. It has fewer if it would exceed `eventBytes`. */
+  @unit("lines") processScrollback: 2000,
+
   /** Maximum number of events that a connection can send to rooms within `messageWindow`. */
   @unit("events") triggersPerWindow: 600,
 

@@ -11,7 +11,7 @@ enum Permission {
   /** Read sessions, their events and their files. */
   sessionRead: "session:read",
 
-  /** Change sessions, run and stop turns, and answer questions. */
+  /** Change sessions, run and stop turns, answer questions, and use terminals. */
   sessionWrite: "session:write",
 
   /** Delete sessions. */

@@ -80,6 +80,58 @@ model HostHello {
 
   /** Whether the host gives agents their sandbox and their private home. Hosts of earlier versions leave it out, and get no new agents. */
   canIsolate?: boolean;
+
+  /** Version of the host's program. Hosts of earlier versions leave it out. */
+  version?: string;
+
+  /** Processes that wait for a gateway. Hosts of earlier versions leave it out, and get no processes. */
+  processes?: HostedProcesses[];
+}
+
+/** The processes of a session. Sent whenever one starts, exits or is removed. */
+model HostedProcesses {
+  ...HostMessage<"processes">;
+
+  /** Tenant of the session. */
+  tenantId: string;
+
+  /** Digest of the agent's entry and the variables that it names, as the host has them. */
+  entry: string;
+
+  /** The processes, oldest first. */
+  items: SessionProcess[];
+}
+
+/** Output of a process, or a snapshot of its screen. */
+model HostedScreen {
+  ...HostMessage<"screen">;
+  processId: ProcessId;
+  update: ScreenUpdate;
+}
+
+/** A call about the processes of a session. The host answers with a `process_result` that has the same `id`. */
+model HostProcessCall {
+  ...HostMessage<"process_call">;
+
+  /** Unique among these calls of a connection. */
+  id: safeint;
+
+  /** Method that the host runs, for example `write`. */
+  method: string;
+
+  /** Arguments of the method. */
+  args: unknown[];
+}
+
+/** The result of a `process_call`. */
+model HostProcessResult {
+  ...HostMessage<"process_result">;
+
+  /** ID of the call. */
+  id: safeint;
+
+  /** Value or error. */
+  outcome: HostOutcome;
 }
 
 /** An agent that waits for a gateway. */
@@ -160,6 +212,9 @@ union FromAgentHost {
   result: HostResult,
   warn: HostWarning,
   health: HostHealth,
+  processes: HostedProcesses,
+  screen: HostedScreen,
+  processResult: HostProcessResult,
 }
 
 /** Starts the agent of a session. */
@@ -278,4 +333,5 @@ union ToAgentHost {
   discard: DiscardHostedAgent,
   end: EndHost,
   permit: HostPermit,
+  processCall: HostProcessCall,
 }

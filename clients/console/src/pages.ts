@@ -22,6 +22,7 @@ export * from "./search/pages.ts";
 export * from "./settings/pages.ts";
 export * from "./skills/pages.ts";
 export * from "./tenants/pages.ts";
+export * from "./terminal/pages.ts";
 export * from "./uploads/pages.ts";
 export * from "./usage/pages.ts";
 export * from "./webhooks/pages.ts";

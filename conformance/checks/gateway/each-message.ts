@@ -14,6 +14,7 @@ export interface Sample {
 }
 
 const NO_TURN = "00000000-0000-4000-8000-000000000001";
+const NO_PROCESS = "00000000-0000-4000-8000-000000000002";
 /** Messages whose values depend on what the agent offers. */
 const FOR_AGENTS: ReadonlySet<string> = new Set(["set_mode", "set_option"]);
 /** Required fields of messages besides `type` and `sessionId`. Messages not listed here have none. */
@@ -31,6 +32,10 @@ const FIELDS: Readonly<Record<string, JsonObject>> = {
   rewind_session: { turnId: NO_TURN },
   change_queued_turn: { turnId: NO_TURN },
   withdraw_turn: { turnId: NO_TURN },
+  attach_process: { processId: NO_PROCESS },
+  detach_process: { processId: NO_PROCESS },
+  write_process: { processId: NO_PROCESS, data: "a" },
+  resize_process: { processId: NO_PROCESS, columns: 80, rows: 24 },
   set_mode: { modeId: "none" },
   join_room: { roomId: "no-such-room" },
   leave_room: { roomId: "no-such-room" },

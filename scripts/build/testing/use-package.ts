@@ -24,6 +24,11 @@ export async function expectUsable(installed: InstalledPackage, node: string): P
       body: '{"preferences":{"theme":"dark"}}',
     });
     expect(preferences.status).toBe(200);
+    const post = (path: string, body: object) =>
+      fetch(`${url}/api/v1/${path}`, { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) });
+    const { id } = (await (await post("sessions", { agentType: "echo" })).json()) as { id: string };
+    // The answer follows the first screen, for which the terminal needs all of its libraries.
+    expect((await post(`sessions/${id}/processes`, { command: "true" })).status).toBe(201);
     const chat = start("diminuendo", ["chat", "--url", url, "--agent", "echo"]);
     expect(await answerTo(chat, "Good evening\n")).toMatch(/Good evening[\s\S]*Good evening/);
     expect(await answerTo(start("diminuendo", ["run", "--url", url, "--agent", "echo"]), "Good night")).toBe("Good night\n");

@@ -57,6 +57,33 @@ test("a coding task reads, writes, runs a command after permission, and is remem
   ]);
 });
 
+test("a command in the background returns its first output, and outlives the turn as a process of the session", async () => {
+  const commands = [
+    { command: "echo wrong port; exit 2", background: true },
+    { command: 'echo "serving $(basename "$PWD")"; cat', folder: "it's here", background: true },
+  ];
+  const answers: Step[][] = [
+    [call("a", "write_file", { path: "it's here/page.html", content: "" })],
+    commands.map((input, index) => call(`b${index}`, "run_command", input)),
+    [{ text: "It runs." }],
+  ];
+  const endpoint = await startEndpoint("openai", (_, index) => ({ steps: answers[index] ?? [] }));
+  const gateway = await startTestGateway({ catalogue: catalogueOf(endpoint.url) });
+  const client = await gateway.connect();
+  const sessionId = await client.createSession("assistant", { name: "Named" });
+  await client.join(sessionId);
+  const running = client.runTurn(sessionId, "Start it");
+  for (let count = 0; count < 3; count++) {
+    const { requestId } = await client.next("permission_requested");
+    await client.request({ type: "answer_question", sessionId, requestId, optionId: "allow" }, "ack");
+  }
+  await running;
+  expect(JSON.stringify(endpoint.requests[2]?.body.messages.slice(-2))).toMatch(/wrong port.*Exit code 2.*serving it's here.*continues/);
+  const listed = await gateway.request("GET", `/api/v1/sessions/${sessionId}/processes`);
+  const { items } = (await listed.json()) as { items: { exitCode?: number }[] };
+  expect(items.map(({ exitCode }) => exitCode)).toEqual([2, undefined]);
+});
+
 test("the model's provider does not receive a credential that a command prints", async () => {
   const answers: Step[][] = [[call("a", "run_command", { command: 'echo "it is $SECRET_TOKEN"' })], [{ text: "Done." }]];
   const endpoint = await startEndpoint("openai", (_, index) => ({ steps: answers[index] ?? [] }));

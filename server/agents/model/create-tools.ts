@@ -38,13 +38,13 @@ export interface CreatedTools {
 /** Creates the tools of a model agent, and its modes. */
 export function createTools({ context, root, groups, contextTokens, state }: CreateToolsOptions): CreatedTools {
   const modes = new AgentModes();
-  const { host, sandbox, warn, provisions, keepFile } = context;
+  const { host, sandbox, warn, provisions, keepFile, startInBackground } = context;
   const servers = serversOf(context);
   const mcpFailures: McpFailure[] = [];
   const sources: ToolSource[] = [];
   if (groups.includes("files")) sources.push(fixed(fileTools(new WorkspaceFiles(root, host))));
   const environment = { ...minimalEnvironment(process.env), ...provisions.environment };
-  if (groups.includes("run")) sources.push(fixed([commandTool({ sandbox, root, host, environment, warn })]));
+  if (groups.includes("run")) sources.push(fixed([commandTool({ sandbox, root, host, environment, warn, startInBackground })]));
   if (groups.includes("mcp") && servers.length > 0) {
     const fetch = serverFetch(provisions, servers);
     const onFailure = (failure: McpFailure) => void mcpFailures.push(failure);

@@ -155,6 +155,14 @@ export interface AgentProvisions {
 
 export const NO_PROVISIONS: AgentProvisions = { environment: {}, apiKey: null, secrets: [], instructions: "" };
 
+/** State of a command shortly after its start in the background. */
+export interface BackgroundResult {
+  /** Its screen, with escape sequences. */
+  readonly output: string;
+  /** Undefined while it runs. */
+  readonly exitCode?: number | null | undefined;
+}
+
 /** Environment of an agent, passed when it starts. */
 export interface AgentContext {
   readonly sessionId: string;
@@ -173,6 +181,8 @@ export interface AgentContext {
   readonly activityStarted: () => void;
   /** Starts every program of the agent. The agent closes it before it reports its exit. */
   readonly sandbox: Sandbox;
+  /** Starts a command on a terminal of the session, where it outlives the agent. Omitted for an agent that ends with the gateway. */
+  readonly startInBackground?: ((command: string) => Promise<BackgroundResult>) | undefined;
   /** The agent's working directory. It exists. */
   readonly workspace: string;
   /** Storage that survives restarts of the agent. */

@@ -10,6 +10,7 @@ import { LimitsPart } from "./limits/limits-part.ts";
 import { SessionNetwork, type SessionNetworkOptions } from "./network/session-network.ts";
 import { RunnerSandbox } from "./runner-sandbox.ts";
 import type { SandboxPart } from "./sandbox-part.ts";
+import type { SandboxShare } from "./sandbox-sharing.ts";
 
 export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">, Pick<SessionNetworkOptions, "mcpServers" | "withhold"> {
   /** The agent's entry in the catalogue; undefined for programs of the gateway itself. */
@@ -19,6 +20,8 @@ export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">
   readonly meter?: RequestMeter | undefined;
   /** Starts a program if the session has no isolation; by default as a child of this process. */
   readonly startUnisolated?: Sandbox["start"] | undefined;
+  /** Set if the agent and the terminals of the session can share the sandbox. */
+  readonly share?: SandboxShare | undefined;
   /** Shows an event in the running turn, else at the start of the next one. */
   readonly report: (event: AgentEvent) => void;
 }
@@ -27,10 +30,13 @@ export interface SandboxOptions extends Pick<AgentContext, "workspace" | "warn">
 export function createSandbox(options: SandboxOptions): Sandbox {
   const { isolation, home } = options.provisions;
   if (isolation === undefined) return withSignIns(new NoSandbox(options.startUnisolated), home, options.warn);
-  const parts: SandboxPart[] = [new LimitsPart(isolation, options)];
+  const { share } = options;
+  if (share?.role === "agent") share.sharing.report = options.report;
+  const report: SandboxOptions["report"] = (event) => (share?.sharing ?? options).report(event);
+  const parts: SandboxPart[] = [new LimitsPart(isolation, { ...options, report })];
   const keys = { ...options, gateway: process.env };
   const isReplaced = (variable: string) => replacedVariables(keys).includes(variable);
   if (!isolation.sharesNetwork) parts.push(new SessionNetwork({ ...options, isolation, isReplaced, proxiedHosts: proxiedHosts(keys) }));
-  if (hasModelKeys(keys)) parts.push(new KeyProxy(keys));
-  return withSignIns(new RunnerSandbox({ ...options, isolation, home, parts }), home, options.warn);
+  if (share?.role !== "terminals" && hasModelKeys(keys)) parts.push(new KeyProxy(keys));
+  return withSignIns(new RunnerSandbox({ ...options, isolation, home, parts }, share), home, options.warn);
 }

@@ -18,6 +18,8 @@ export interface OpenSandbox {
 
 /** A service that accompanies a sandbox from outside, such as its proxy. */
 export interface SandboxPart {
+  /** Whether it serves the sandbox as a whole. A shared sandbox has only that of its first user, and keeps it until its end. */
+  readonly isShared?: boolean;
   /** Called each time that the sandbox opens, before its first program starts. @throws AgentError */
   open(sandbox: OpenSandbox): Promise<void>;
   /** Returns the command that runs in place of the given one. */

@@ -7,9 +7,10 @@ import { removeTree } from "../../core/storage/remove-tree.ts";
 import type { Isolation, PrivateHome } from "../process/isolation.ts";
 import { type AgentContext, AgentError } from "../runtime/agent-runtime.ts";
 import { LaunchedRunner } from "./launchers/launched-runner.ts";
+import { Listeners } from "./listeners.ts";
 import { RunnerClient } from "./runner/runner-client.ts";
 import { RunnerConnection, sandboxEnded } from "./runner/runner-connection.ts";
-import type { OpenSandbox, SandboxPart } from "./sandbox-part.ts";
+import type { SandboxPart } from "./sandbox-part.ts";
 
 export interface RunnerSandboxOptions extends Pick<AgentContext, "workspace" | "warn"> {
   readonly isolation: Isolation;
@@ -40,6 +41,7 @@ export class SandboxRun {
   readonly ended: Promise<void>;
   readonly #options: RunnerSandboxOptions;
   readonly #openParts: SandboxPart[] = [];
+  #inside: { readonly pid: number; readonly listeners: Listeners } | undefined;
   #launched: LaunchedRunner | undefined;
   #connection: RunnerConnection | undefined;
   #scratch: Promise<string> | undefined;
@@ -63,15 +65,42 @@ export class SandboxRun {
     await this.#killProcesses();
   }
 
+  /** Opens the parts of a further user. @throws AgentError */
+  async addParts(parts: readonly SandboxPart[]): SandboxRun["opened"] {
+    const opened = await this.opened;
+    for (const part of parts) if (!part.isShared) await this.#openPart(part);
+    return opened;
+  }
+
+  /** Closes the parts of a user that leaves. Never rejects. */
+  async removeParts(parts: readonly SandboxPart[]): Promise<void> {
+    for (const part of parts.toReversed()) if (!part.isShared) await this.#closePart(part);
+  }
+
+  async #openPart(part: SandboxPart): Promise<void> {
+    if (this.#inside === undefined || this.isEnding) throw sandboxEnded();
+    const { pid, listeners } = this.#inside;
+    this.#openParts.unshift(part);
+    await part.open({ pid, listen: (port, accept) => listeners.add(part, port, accept), kill: () => this.kill() });
+  }
+
+  async #closePart(part: SandboxPart): Promise<void> {
+    if (!this.#openParts.includes(part)) return;
+    this.#openParts.splice(this.#openParts.indexOf(part), 1);
+    this.#inside?.listeners.remove(part);
+    await part.close().catch((error: unknown) => this.#cleanupFailed(error));
+  }
+
+  #cleanupFailed(error: unknown): void {
+    this.#options.warn("sandbox cleanup failed", { detail: String(error) });
+  }
+
   async #open(previous: Promise<void> | undefined): SandboxRun["opened"] {
     try {
       await previous;
       const { runner, home, launched } = await this.#launch();
-      const sandbox: OpenSandbox = { pid: launched.pid, listen: (port, accept) => runner.listen(port, accept), kill: () => this.kill() };
-      for (const part of this.#options.parts) {
-        this.#openParts.unshift(part);
-        await part.open(sandbox);
-      }
+      this.#inside = { pid: launched.pid, listeners: new Listeners((port, accept) => runner.listen(port, accept)) };
+      for (const part of this.#options.parts) await this.#openPart(part);
       return { runner, home };
     } catch (error) {
       const [wasClosed, hasRunner] = [this.#isClosed, this.#connection?.isClosed === false];
@@ -116,8 +145,7 @@ export class SandboxRun {
     const isUnexpected = !this.#isClosed;
     await this.kill();
     if (isUnexpected) warn("sandbox ended unexpectedly", { reason, detail: this.#launched?.output });
-    const failed = (error: unknown) => warn("sandbox cleanup failed", { detail: String(error) });
-    for (const part of this.#openParts) await part.close().catch(failed);
-    await this.#scratch?.then(removeTree).catch(failed);
+    for (const part of [...this.#openParts]) await this.#closePart(part);
+    await this.#scratch?.then(removeTree).catch((error: unknown) => this.#cleanupFailed(error));
   }
 }

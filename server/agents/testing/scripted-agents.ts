@@ -151,6 +151,10 @@ class ScriptedCatalogue extends AgentCatalogue {
     return agentType === "scripted" ? null : super.mcpRejection(agentType, transport);
   }
 
+  override runsCommands(agentType: string): boolean {
+    return agentType === "scripted" || super.runsCommands(agentType);
+  }
+
   override driven(agentType: string): DrivenAgent {
     const driven = super.driven(agentType);
     return agentType === "scripted" ? { ...driven, runtime: this.#runtime } : driven;

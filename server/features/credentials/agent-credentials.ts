@@ -26,6 +26,7 @@ export function agentCredentials({ credentials, personal, signIns, claim, catalo
     const { tenantId, session } = starting;
     const { agentType } = session;
     const own = await claim(starting);
+    if (starting.isTerminal) return { isPersonal: own !== null };
     const find = (name: string) => {
       const credential = own?.credentials.find((one) => one.name === name);
       const value = credential === undefined ? credentials.find(tenantId, name) : personal.use(tenantId, credential);

@@ -19,7 +19,8 @@ export interface SkillsProvisionOptions {
  * If it fails, the agent starts with the skills that it had before.
  */
 export function skillsProvision({ skills, layout, folderOf, log }: SkillsProvisionOptions): ProvisionSource {
-  return async ({ tenantId, session }, { supportFolder }) => {
+  return async ({ tenantId, session, isTerminal }, { supportFolder }) => {
+    if (isTerminal) return {};
     const { id: sessionId, agentType, projectId } = session;
     const { path, isRead } = folderOf(agentType);
     const sessionLog = log.child({ tenantId, sessionId });

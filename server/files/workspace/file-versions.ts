@@ -133,7 +133,7 @@ export class FileVersions {
     });
   }
 
-  /** Records the edits that the user of a project has made since the last turn, so that a rewind of the next one keeps them. */
+  /** Records the edits that a user has made in a project or a terminal since the last turn, so that a rewind of the next one keeps them. */
   captureUsersEdits(stop: AbortSignal): Promise<void> {
     return this.#serialize(async () => {
       const known = await this.#knownFiles();

@@ -8,6 +8,7 @@ import { type AgentContext, AgentError, type AgentInstance, type TurnInput } fro
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
 import type { RequestAnswer, TurnFailure, TurnOutcome } from "../../agents/runtime/turn-outcome.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
+import type { SandboxSharing } from "../../agents/sandbox/sandbox-sharing.ts";
 import { toMicros } from "../../billing/credits.ts";
 import type { CreditNeed } from "../../billing/turn-charges.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -64,6 +65,8 @@ export interface AgentDriverOptions {
   files: Pick<FileVersions, "captureAll" | "captureOne">;
   /** Returns the path of a file that the session has stored by its hash. */
   pathOf: (hash: string) => string;
+  /** Set if the session can have terminals in this process. */
+  sharing?: SandboxSharing;
   /** Sends an input to the state machine. */
   report: (input: Input) => void;
   /** Logs a failure that is not reported to a client. */
@@ -367,7 +370,7 @@ export class AgentDriver {
   }
 
   #createContext(environment: AgentEnvironment): AgentContext {
-    const { agent, state, log, report, mcpServers, hostOf } = this.#options;
+    const { agent, state, log, report, mcpServers, hostOf, sharing } = this.#options;
     const profile = new AgentProfile({ state, log, report, turn: () => this.#turn, now: () => performance.now() });
     this.#profile = profile;
     const isCurrent = () => this.#profile === profile;
@@ -377,6 +380,7 @@ export class AgentDriver {
         ...environment,
         entry: agent.entry,
         meter: this.#meter,
+        share: sharing && { sharing, role: "agent" },
         mcpServers: mcpServers(),
         report: (event) => this.#sandboxReports.report(event),
         withhold: (notice) => this.#sandboxReports.withhold(notice),

@@ -52,3 +52,9 @@ export async function prepareHome({ layout, sessionId, plan, cache, isolation, g
   const after = { links, settings, hasOutsideCopies: hadOutsideCopies || plan.sharedFolders.length > 0 };
   if (!isDeepStrictEqual(before, after)) await writeHomeRecord(layout, sessionId, after);
 }
+
+/** Gives a new home its links. A home that an agent has used stays as it is, because the agent may be running. */
+export async function prepareHomeForTerminal({ plan, ...preparation }: HomePreparation): Promise<void> {
+  if ((await readHomeRecord(preparation.layout, preparation.sessionId)) !== null) return;
+  await prepareHome({ ...preparation, plan: { ...plan, settings: [], signIns: [], signInFields: [] } });
+}

@@ -26,7 +26,7 @@ import { EXCEPTIONS } from "../../agents/sandbox/policy/exceptions.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { isWithin } from "../../files/workspace/workspace-path.ts";
-import { prepareHome } from "./prepare-home.ts";
+import { prepareHome, prepareHomeForTerminal } from "./prepare-home.ts";
 import type { ProvisionSource, StartingSession } from "./provisions.ts";
 import { removeScratchSessions } from "./scratch-sessions.ts";
 
@@ -72,7 +72,8 @@ export class SessionHomes {
     // Without a mount, only a folder of the home is writable.
     const hasMounts = isolation === undefined || mountsOtherFolders(isolation.launcher);
     const cache = hasMounts ? await this.#openCache(entry, starting, earlier) : join(home, ".cache");
-    if (deletesIn === undefined) await prepareHome({ layout, sessionId: session.id, plan, cache, isolation, gatewayHome, env, warn });
+    const preparation = { layout, sessionId: session.id, plan, cache, isolation, gatewayHome, env, warn };
+    if (deletesIn === undefined) await (starting.isTerminal ? prepareHomeForTerminal : prepareHome)(preparation);
     const ofEntries = [...catalogue.entries.values()].flatMap((one) => Object.values(this.#shareable(one, starting, earlier)));
     const shared = outermostFolders(plan.sharedFolders, ofEntries);
     if (isolation !== undefined) for (const folder of shared) await mkdir(folder, { recursive: true }).catch(warn);

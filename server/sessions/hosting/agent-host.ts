@@ -3,9 +3,11 @@ import { rm } from "node:fs/promises";
 import { createServer, type Server, type Socket } from "node:net";
 import type { HostCall, HostOutcome, HostPermit } from "../../../generated/gateway/types.ts";
 import { Layout } from "../../core/storage/layout.ts";
+import { ownVersion } from "../../core/util/own-version.ts";
 import { type FromHost, HOST_PROTOCOL, type ToHost, takenSocket } from "./host-protocol.ts";
 import { HostedSession, type HostServices } from "./hosted-session.ts";
 import { JsonChannel } from "./json-channel.ts";
+import { ProcessHost } from "./process-host.ts";
 
 /** In a cluster: lets the agents of an agent host work only while no other gateway can have taken their sessions over. */
 export interface HostGuard {
@@ -40,6 +42,11 @@ const FIRST_MS = 10_000;
 export class AgentHost {
   readonly #options: AgentHostOptions;
   readonly #sessions = new Map<string, HostedSession>();
+  readonly #processes = new ProcessHost({
+    send: (message) => this.#gateway?.send(message),
+    drained: async () => this.#gateway?.drained(),
+  });
+  readonly #version = ownVersion();
   readonly #server: Server;
   readonly #takenServer: Server;
   readonly #checks: NodeJS.Timeout;
@@ -108,12 +115,19 @@ export class AgentHost {
     this.#gateway = gateway;
     this.#reported = [];
     const agents = [...this.#sessions.values()].map(({ summary }) => summary);
-    gateway.send({ type: "hello", protocol: HOST_PROTOCOL, agents, canIsolate: true });
+    gateway.send({
+      type: "hello",
+      protocol: HOST_PROTOCOL,
+      agents,
+      canIsolate: true,
+      version: this.#version,
+      processes: this.#processes.all,
+    });
     void gateway.closed.then(() => {
       if (this.#gateway !== gateway) return;
       this.#gateway = null;
       this.#removeUnused();
-      const isUnused = this.#isOver || this.#isStopped || this.#sessions.size === 0;
+      const isUnused = this.#isOver || this.#isStopped || (this.#sessions.size === 0 && this.#processes.isEmpty);
       this.#deadline = performance.now() + (isUnused ? 0 : this.#options.waitMs);
       for (const session of this.#sessions.values()) session.detach();
       this.#check();
@@ -131,6 +145,11 @@ export class AgentHost {
       this.#gateway?.end();
       return;
     }
+    if (message.type === "process_call") {
+      const gateway = this.#gateway;
+      void this.#processes.answer(message).then((result) => gateway?.send(result));
+      return;
+    }
     const { sessionId } = message;
     const session = this.#sessions.get(sessionId);
     if (message.type !== "start") {
@@ -146,6 +165,7 @@ export class AgentHost {
         order: message,
         layout: new Layout(this.#options.dataDir),
         services: this.#options.services,
+        sharing: this.#processes.sharingOf(sessionId),
         send: (sent) => this.#gateway?.send(sent),
       });
     this.#sessions.set(sessionId, started);
@@ -166,7 +186,8 @@ export class AgentHost {
     // Agents that are held cannot end in order.
     if (guard !== undefined) guard.end();
     else for (const session of running) session.kill();
-    if (guard === undefined && running.length > 0) return;
+    this.#processes.endAll();
+    if (guard === undefined && (running.length > 0 || !this.#processes.isEmpty)) return;
     this.#sessions.clear();
     if (!this.#options.isKept || this.#isStopped || isLost) void this.#close();
   }
@@ -181,6 +202,7 @@ export class AgentHost {
 
   #removeUnused(): void {
     for (const [sessionId, session] of this.#sessions) if (!session.isInUse) this.#sessions.delete(sessionId);
+    this.#processes.removeUnused((sessionId) => this.#sessions.has(sessionId));
   }
 
   async #close(): Promise<void> {

@@ -1,12 +1,14 @@
 import { spawn } from "node:child_process";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { AgentConfig, HostedAgent } from "../../../generated/gateway/types.ts";
+import type { AgentConfig, HostedAgent, HostedProcesses } from "../../../generated/gateway/types.ts";
 import type { Podium } from "../../agents/podium/podium.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
 import { podiumVariables } from "../../core/config/podium.ts";
+import { ownVersion } from "../../core/util/own-version.ts";
 import type { HostLink } from "./host-link.ts";
 import { HostSockets, KEPT } from "./host-sockets.ts";
+import type { ProcessLink, ProcessListener } from "./process-link.ts";
 import { entryDigest, isolationDigest } from "./start-digests.ts";
 
 const PROGRAM = fileURLToPath(new URL("./host-entry.js", import.meta.url));
@@ -32,7 +34,7 @@ export interface FormerAgent {
 
 /**
  * The processes that run agents outside of the gateway. A gateway starts one of its own with its first agent, so that new agents always
- * run its own version. Hosts of former gateways only end what they have begun.
+ * run its own version. Hosts of former gateways only end what they have begun, except for the agents that join their terminals.
  */
 export class AgentHosts {
   /** Null if no agents run on Podium. */
@@ -43,7 +45,9 @@ export class AgentHosts {
   readonly #warn: (message: string) => void;
   /** By the name of the socket. */
   readonly #links = new Map<string, HostLink>();
+  readonly #version = ownVersion();
   #own: Promise<HostLink> | null = null;
+  #processListener: ProcessListener | undefined;
 
   constructor(dataDir: string, podium: Podium | null = null, keeper?: HostKeeper, warn: (message: string) => void = () => undefined) {
     this.#warn = warn;
@@ -95,8 +99,39 @@ export class AgentHosts {
     return [...this.#links.values()].some(({ unavailable }) => unavailable.has(url));
   }
 
-  /** Returns the agent host for new agents. Starts it if there is none. */
-  own(): Promise<HostLink> {
+  /** The processes of all sessions that have any. */
+  get processes(): HostedProcesses[] {
+    return [...this.#links.values()].flatMap(({ processes }) => [...processes.sessions.values()]);
+  }
+
+  /** Sets the receiver of everything that agent hosts report about processes. */
+  onProcesses(listener: ProcessListener): void {
+    this.#processListener = listener;
+    for (const { processes } of this.#links.values()) processes.listener = listener;
+  }
+
+  /** Returns the connection to the processes of a session; undefined if it has none. */
+  processesOf(sessionId: string): ProcessLink | undefined {
+    return this.#withProcesses(sessionId)?.processes;
+  }
+
+  /** Returns the connection for a new process: to the agent host of the session's other processes, else to that of its agent. */
+  async forProcess(sessionId: string, hasAgent: boolean): Promise<ProcessLink> {
+    const ofAgent = this.#links.values().find((link) => hasAgent && link.version !== undefined && link.isListening(sessionId));
+    const link = this.#withProcesses(sessionId) ?? ofAgent ?? (await this.own());
+    if (link.version === undefined) throw new Error("The kept agent host is outdated. Restart it.");
+    return link.processes;
+  }
+
+  /**
+   * Returns the agent host for new agents. Starts it if there is none.
+   *
+   * @param agent starts beside the processes of its session instead, unless their host has another version or other variables for it
+   */
+  own(agent?: { readonly sessionId: string; readonly entry: AgentConfig }): Promise<HostLink> {
+    const link = agent && this.#withProcesses(agent.sessionId);
+    const digest = agent && link?.version === this.#version ? entryDigest(agent.entry, process.env) : null;
+    if (agent && link && link.processes.sessions.get(agent.sessionId)?.entry === digest) return Promise.resolve(link);
     if (this.#own === null) {
       const starting = this.#start();
       this.#own = starting;
@@ -108,6 +143,12 @@ export class AgentHosts {
     return this.#own;
   }
 
+  /** Ends the processes of a session. Resolves when they have exited. Never rejects. */
+  async endProcesses(sessionId: string): Promise<void> {
+    const ending = this.processesOf(sessionId)?.call(sessionId, "end");
+    await ending?.catch(() => this.#warn("ending the processes of a session failed"));
+  }
+
   /** Ends all agent hosts. Call it when no agent is left. */
   close(): void {
     for (const link of this.#links.values()) link.send({ type: "end" });
@@ -117,6 +158,10 @@ export class AgentHosts {
   leave(): void {
     this.#keeper?.leave();
     for (const link of this.#links.values()) link.leave();
+  }
+
+  #withProcesses(sessionId: string): HostLink | undefined {
+    return this.#links.values().find(({ processes }) => processes.sessions.has(sessionId));
   }
 
   #linkOf(sessionId: string): HostLink | undefined {
@@ -165,6 +210,7 @@ export class AgentHosts {
 
   #add(name: string, link: HostLink): void {
     this.#links.set(name, link);
+    link.processes.listener = this.#processListener;
     void link.closed.then(() => this.#links.delete(name));
   }
 }

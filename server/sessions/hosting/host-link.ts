@@ -3,9 +3,10 @@ import type { HostedAgent, HostHello } from "../../../generated/gateway/types.ts
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { END_AGENT, type FromHost, HOST_PROTOCOL, type ToHost, takenSocket } from "./host-protocol.ts";
 import { JsonChannel } from "./json-channel.ts";
+import { ProcessLink, type ProcessMessage } from "./process-link.ts";
 
 /** Message of an agent host about one session. */
-export type HostMessage = Exclude<FromHost, { type: "hello" | "health" }>;
+export type HostMessage = Exclude<FromHost, { type: "hello" | "health" } | ProcessMessage>;
 
 /** Receives what an agent host says about one session. */
 export interface HostListener {
@@ -24,6 +25,9 @@ export class HostLink {
   readonly former: Map<string, HostedAgent>;
   /** False for an earlier version, which would ignore the sandbox and the private home of an agent. */
   readonly canIsolate: boolean;
+  /** Undefined for a version without processes. */
+  readonly version: string | undefined;
+  readonly processes: ProcessLink;
   readonly closed: Promise<void>;
   readonly #channel: JsonChannel<ToHost, FromHost>;
   readonly #taken: JsonChannel<ToHost, never>;
@@ -33,7 +37,8 @@ export class HostLink {
   private constructor(
     channel: JsonChannel<ToHost, FromHost>,
     taken: JsonChannel<ToHost, never>,
-    { agents, canIsolate = false }: HostHello,
+    { agents, canIsolate = false, version }: HostHello,
+    processes: ProcessLink,
     listeners: Map<string, HostListener>,
     unavailable: Set<string>,
   ) {
@@ -42,10 +47,13 @@ export class HostLink {
     this.#listeners = listeners;
     this.#unavailable = unavailable;
     this.canIsolate = canIsolate;
+    this.version = version;
+    this.processes = processes;
     // An agent of an earlier version completes its turn. The next turn gets a new agent, in a sandbox.
     this.former = new Map(agents.map((agent) => [agent.sessionId, canIsolate ? agent : { ...agent, isOutdated: true }]));
     this.closed = channel.closed.then(() => {
       for (const listener of listeners.values()) listener.hostEnded();
+      processes.hostEnded();
     });
   }
 
@@ -58,11 +66,15 @@ export class HostLink {
     const listeners = new Map<string, HostListener>();
     const unavailable = new Set<string>();
     const hello = Promise.withResolvers<HostHello | null>();
+    const processes: ProcessLink = new ProcessLink((call) => channel.send(call));
     const channel = new JsonChannel<ToHost, FromHost>(socket, (messages) => {
       const about: HostMessage[] = [];
       for (const message of messages) {
-        if (message.type === "hello") hello.resolve(message.protocol === HOST_PROTOCOL ? message : null);
-        else if (message.type === "health") replaceAll(unavailable, message.unavailable);
+        if (message.type === "hello") {
+          hello.resolve(message.protocol === HOST_PROTOCOL ? message : null);
+          for (const hosted of message.processes ?? []) processes.receive(hosted);
+        } else if (message.type === "health") replaceAll(unavailable, message.unavailable);
+        else if (message.type === "screen" || message.type === "processes" || message.type === "process_result") processes.receive(message);
         else about.push(message);
       }
       for (const [sessionId, received] of Map.groupBy(about, (message) => message.sessionId)) listeners.get(sessionId)?.receive(received);
@@ -71,7 +83,7 @@ export class HostLink {
     const greeting = (await waitAtMost(hello.promise, patienceMs)) ?? null;
     if (greeting !== null) {
       const taken = new JsonChannel<ToHost, never>(connect(takenSocket(path)), () => undefined);
-      return new HostLink(channel, taken, greeting, listeners, unavailable);
+      return new HostLink(channel, taken, greeting, processes, listeners, unavailable);
     }
     channel.send({ type: "end" });
     return null;
@@ -117,6 +129,11 @@ export class HostLink {
     this.forget(sessionId, listener);
   }
 
+  /** Whether the latest agent of a session was started or continued here. */
+  isListening(sessionId: string): boolean {
+    return this.#listeners.has(sessionId);
+  }
+
   listen(sessionId: string, listener: HostListener): void {
     this.#listeners.set(sessionId, listener);
   }
@@ -129,6 +146,7 @@ export class HostLink {
   /** Leaves the agents to the next gateway. */
   leave(): void {
     this.#listeners.clear();
+    this.processes.listener = undefined;
     this.#channel.end();
     this.#taken.end();
   }

@@ -1,12 +1,14 @@
+import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import type { AgentCommand, HostClientAbilities, HostedAgent, ModelUsage } from "../../../generated/gateway/types.ts";
 import { type DrivenAgent, drivenAgent } from "../../agents/driven-agent.ts";
 import type { ModelClient } from "../../agents/model/requests/model-client.ts";
 import type { PodiumAccess } from "../../agents/podium/podium.ts";
 import type { PodiumClient } from "../../agents/podium/podium-client.ts";
-import type { AgentInstance, AgentRuntime, Conversation } from "../../agents/runtime/agent-runtime.ts";
+import type { AgentInstance, AgentRuntime, BackgroundResult, Conversation } from "../../agents/runtime/agent-runtime.ts";
 import type { AgentSettings } from "../../agents/runtime/agent-settings.ts";
 import type { TurnHost } from "../../agents/runtime/turn-host.ts";
+import type { SandboxSharing } from "../../agents/sandbox/sandbox-sharing.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { keepFileOfAgent } from "../../files/workspace/kept-files.ts";
@@ -37,11 +39,12 @@ export interface HostedSessionOptions {
   readonly order: StartOrder;
   readonly layout: Layout;
   readonly services: HostServices;
+  readonly sharing: SandboxSharing;
   readonly send: (message: FromHost) => void;
 }
 
 /** Messages of the gateway about one session. */
-export type SessionMessage = Exclude<ToHost, { type: "start" | "end" | "permit" }>;
+export type SessionMessage = Exclude<ToHost, { type: "start" | "end" | "permit" | "process_call" }>;
 
 /** The agent of a session in the agent host. Drives it as the gateway would, and passes everything that it reports to the gateway. */
 export class HostedSession {
@@ -77,6 +80,7 @@ export class HostedSession {
     this.#driver = new AgentDriver({
       agent: this.#agent,
       log: this.#inputs,
+      sharing: options.sharing,
       prepareWorkspace: (signal) => this.#prepare(signal),
       mcpServers: () => this.#order.mcpServers,
       hostOf: (turnId) => this.#hostOf(turnId),
@@ -331,6 +335,7 @@ export class HostedSession {
       memory: new MemoryFile(layout, sessionId),
       transcripts: transcriptFiles(layout, sessionId),
       conversation,
+      startInBackground: (command) => this.#call("startInBackground", [randomUUID(), command]) as Promise<BackgroundResult>,
       keepFile: (bytes) => keepFileOfAgent(layout, sessionId, bytes, (message, error) => this.#warn(message, error)),
       warn: (message, detail) => this.#options.send({ type: "warn", sessionId, message, detail }),
     };

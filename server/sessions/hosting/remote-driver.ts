@@ -2,7 +2,7 @@ import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { PodiumAccess } from "../../agents/podium/podium.ts";
-import { AgentError, type Conversation } from "../../agents/runtime/agent-runtime.ts";
+import { AgentError, type BackgroundResult, type Conversation } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import type { CaptureReport } from "../../files/workspace/file-versions.ts";
@@ -27,6 +27,8 @@ export interface RemoteDriverOptions extends Omit<AgentDriverOptions, "agent" | 
   readonly log: SessionLog;
   readonly state: () => SessionState;
   readonly conversation: Conversation;
+  /** See `AgentContext.startInBackground`. A repeated call has the same ID. */
+  readonly startInBackground?: (processId: string, command: string) => Promise<BackgroundResult | undefined>;
 }
 
 /** Drives the agent of a session in an agent host, so that it outlives the gateway. */
@@ -52,7 +54,7 @@ export class RemoteDriver implements SessionDriver, HostListener {
     const { hosts, entry, mcpServers, report, warn } = this.#options;
     let link: HostLink;
     try {
-      link = await hosts.own();
+      link = await hosts.own({ sessionId: this.#sessionId, entry });
     } catch (error) {
       warn("starting the agent host failed", error);
       if (start === this.#start) report({ kind: "activation_failed", code: "AGENT_UNAVAILABLE", message: "The agent host did not start." });
@@ -257,6 +259,8 @@ export class RemoteDriver implements SessionDriver, HostListener {
         const [name, ...rest] = args as [keyof PodiumAccess["records"], string, string];
         return hosts.podium?.records[name](...rest);
       }
+      case "startInBackground":
+        return this.#options.startInBackground?.(...(args as [string, string]));
       case "whenFunded":
         return whenFunded(...(args as Parameters<typeof whenFunded>));
       case "cover":

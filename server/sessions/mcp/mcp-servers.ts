@@ -53,7 +53,8 @@ export class McpServers {
     this.#options = options;
   }
 
-  readonly provide: ProvisionSource = async ({ tenantId, session: { id: sessionId, agentType } }) => {
+  readonly provide: ProvisionSource = async ({ tenantId, session: { id: sessionId, agentType }, isTerminal }) => {
+    if (isTerminal) return {};
     const found = await this.#find(tenantId, { agentType, sessionId });
     const mcpServers = await Promise.all(found.map(async ({ view, config }) => toAcpServer(view.name, await config())));
     return { mcpServers, secrets: mcpServers.flatMap(secretsOf) };

@@ -69,8 +69,12 @@ export class RewindService {
     await persisted(session, (onRecorded) =>
       session.betweenTurns(true, async () => {
         const { query, start } = await this.#startOf(turnId, session);
+        const isInPlace = session.record.inPlaceFolder !== null;
+        // A rewind that needs a confirmation must not close the terminals.
+        if (isInPlace && session.hadProcesses) await permittedInPlace(await this.#plan(call, query, start), confirm);
+        await session.endProcesses();
         const whole = await this.#plan(call, query, start);
-        const plan = session.record.inPlaceFolder === null ? whole : await permittedInPlace(whole, confirm);
+        const plan = isInPlace ? await permittedInPlace(whole, confirm) : whole;
         await this.#apply(call, start, plan, () => {
           session.log.keepAnswer(keep(turnId));
           return onRecorded();

@@ -50,6 +50,7 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
   relays: Relays | null = null;
   #rate: MessageRate | null = null;
   #triggerRate: MessageRate | null = null;
+  #inputRate: MessageRate | null = null;
   #joined: Map<string, Replay> | null = null;
   #outbox: Buffer[] = [];
   /** Whether the gateway has closed it. */
@@ -110,6 +111,10 @@ export class ClientConnection implements Subscriber, WatchedConnection, AccessHo
     if (type === "trigger" && this.membership?.may("room:write")) {
       this.#triggerRate ??= new MessageRate(LIMITS.triggersPerWindow);
       return this.#triggerRate.admit(arrivedAt);
+    }
+    if ((type === "write_process" || type === "resize_process") && this.membership?.may("session:write")) {
+      this.#inputRate ??= new MessageRate(LIMITS.processInputsPerWindow);
+      return this.#inputRate.admit(arrivedAt);
     }
     this.#rate ??= new MessageRate();
     return this.#rate.admit(arrivedAt);

@@ -2,10 +2,12 @@ import type { IconNode } from "lucide";
 import FileDiff from "lucide/dist/esm/icons/file-diff.mjs";
 import FolderTree from "lucide/dist/esm/icons/folder-tree.mjs";
 import ListChecks from "lucide/dist/esm/icons/list-checks.mjs";
+import SquareTerminal from "lucide/dist/esm/icons/square-terminal.mjs";
 import type { FunctionComponent } from "preact";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import type { Route } from "../page/routes.ts";
+import { mayChange } from "../review/session-access.ts";
 import { paneText as text } from "../texts/pane.ts";
 import { later } from "../ui/later.tsx";
 import { PlanTab } from "./plan-tab.tsx";
@@ -38,5 +40,13 @@ export interface PaneTab {
 export const TABS: readonly PaneTab[] = [
   { page: "changes", name: text.changesTab, icon: FileDiff, Content: later(async () => (await import("../files/changes.tsx")).Changes) },
   { page: "file", name: text.filesTab, icon: FolderTree, Content: later(async () => (await import("../files/files-tab.tsx")).FilesTab) },
+  {
+    page: "terminal",
+    name: text.terminalTab,
+    icon: SquareTerminal,
+    Content: later(async () => (await import("../terminal/terminal-tab.tsx")).TerminalTab),
+    canDock: true,
+    isOffered: mayChange,
+  },
   { page: "plan", name: text.plan, icon: ListChecks, Content: PlanTab },
 ];

@@ -9,6 +9,7 @@ export const paneText = {
   dockHeight: (tab: string) => `Height of ${tab}`,
   dockBelow: (tab: string) => `Show ${tab} below`,
   filesTab: "Files",
+  terminalTab: "Terminal",
   emptyPlan: "The agent has made no plan.",
 
   pendingComments: "Comments that go with the next message",

@@ -46,8 +46,8 @@ export class PendingCalls {
   #waiting: PendingCall[] = [];
   #send: ((json: string) => void) | null = null;
   #pacer = new Pacer();
-  /** Events for rooms have their own rate limit. */
-  #triggerPacer = new Pacer();
+  /** Events for rooms and the input of terminals have their own rate limits. */
+  #ownPacers: Partial<Record<MessageType, Pacer>> = {};
   #pacing: ReturnType<typeof setTimeout> | undefined;
   #lastRef = 0;
   /** Whether the gateway has announced that it closes the connection. */
@@ -104,7 +104,8 @@ export class PendingCalls {
   connected(send: (json: string) => void, pacer: Pacer): void {
     this.#send = send;
     this.#pacer = pacer;
-    this.#triggerPacer = new Pacer(LIMITS.triggersPerWindow);
+    const inputs = new Pacer(LIMITS.processInputsPerWindow);
+    this.#ownPacers = { trigger: new Pacer(LIMITS.triggersPerWindow), write_process: inputs, resize_process: inputs };
     this.sendWaiting();
   }
 
@@ -163,7 +164,7 @@ export class PendingCalls {
       const index = this.#waiting.findIndex(({ isHeld }) => !isHeld?.());
       const call = this.#waiting[index];
       if (call === undefined) return;
-      const wait = (call.type === "trigger" ? this.#triggerPacer : this.#pacer).admit(performance.now());
+      const wait = (this.#ownPacers[call.type] ?? this.#pacer).admit(performance.now());
       if (wait > 0) {
         this.#pacing = setTimeout(() => this.sendWaiting(), wait);
         return;

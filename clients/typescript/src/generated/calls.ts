@@ -4,11 +4,13 @@ import type {
   Ack,
   AnswerQuestion,
   ArchiveSession,
+  AttachProcess,
   Authenticate,
   Authenticated,
   ChangeQueuedTurn,
   CreateSession,
   DeleteSession,
+  DetachProcess,
   Events,
   FileContent,
   FileHistory,
@@ -30,6 +32,7 @@ import type {
   Pong,
   ReadFile,
   RenameSession,
+  ResizeProcess,
   RestoreFile,
   RewindSession,
   RoomJoined,
@@ -52,6 +55,7 @@ import type {
   UnwatchSessions,
   WatchSessions,
   WithdrawTurn,
+  WriteProcess,
 } from "./types.ts";
 
 /** All client messages by `type`, with their replies. */
@@ -85,6 +89,10 @@ export interface Calls {
   withdraw_turn: { message: WithdrawTurn; reply: Ack };
   set_mode: { message: SetMode; reply: Ack };
   set_option: { message: SetOption; reply: Ack };
+  attach_process: { message: AttachProcess; reply: Ack };
+  detach_process: { message: DetachProcess; reply: Ack };
+  write_process: { message: WriteProcess; reply: Ack };
+  resize_process: { message: ResizeProcess; reply: Ack };
   join_room: { message: JoinRoom; reply: RoomJoined };
   leave_room: { message: LeaveRoom; reply: Ack };
   subscribe_room: { message: SubscribeRoom; reply: Ack };

@@ -38,7 +38,9 @@ import type {
   Pong,
   ProcessExited,
   ProcessOutput,
+  ProcessScreen,
   ProcessStarted,
+  ProcessesUpdated,
   PullRequestUpdated,
   QuestionAnswered,
   QuestionRequested,
@@ -153,6 +155,8 @@ export interface EventMap {
   "process.started": ProcessStarted;
   "process.output": ProcessOutput;
   "process.exited": ProcessExited;
+  "process.screen": ProcessScreen;
+  "processes.updated": ProcessesUpdated;
   "agent.retrying": AgentRetrying;
   "agent.starting": AgentStarting;
   "context.restored": ContextRestored;

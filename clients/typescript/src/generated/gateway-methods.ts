@@ -304,6 +304,46 @@ export abstract class GatewayMethods {
   }
 
   /**
+   * Subscribes to the screen of a process. A `process.screen` with `snapshot` follows the reply, also if the connection is attached already.
+   * Fails with `INVALID_STATE` unless the connection has joined the session, and with `NOT_FOUND` if the process does not exist. The
+   * subscription ends when the connection leaves the session, or its caller loses the permission.
+   *
+   * Requires `session:write`. The reply is `ack`.
+   */
+  attachProcess(fields: Fields<"attach_process">): Promise<ReplyTo<"attach_process">> {
+    return this.request("attach_process", fields);
+  }
+
+  /**
+   * Unsubscribes from the screen of a process. The process continues. Succeeds also if the connection is not attached.
+   *
+   * Requires `session:write`. The reply is `ack`.
+   */
+  detachProcess(fields: Fields<"detach_process">): Promise<ReplyTo<"detach_process">> {
+    return this.request("detach_process", fields);
+  }
+
+  /**
+   * Sends keys or pasted text to the terminal of a process. The input is not stored. Fails with `INVALID_STATE` if the process has exited,
+   * or has left more than `processInputBytes` unread. Counts towards `processInputsPerWindow` instead of `messagesPerWindow`.
+   *
+   * Requires `session:write`. The reply is `ack`.
+   */
+  writeProcess(fields: Fields<"write_process">): Promise<ReplyTo<"write_process">> {
+    return this.request("write_process", fields);
+  }
+
+  /**
+   * Changes the size of the terminal of a process, for all attached connections. Fails with `INVALID_STATE` if the process has exited. Counts
+   * towards `processInputsPerWindow` instead of `messagesPerWindow`.
+   *
+   * Requires `session:write`. The reply is `ack`.
+   */
+  resizeProcess(fields: Fields<"resize_process">): Promise<ReplyTo<"resize_process">> {
+    return this.request("resize_process", fields);
+  }
+
+  /**
    * Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client
    * subscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.
    *

@@ -7,6 +7,8 @@ export const LIMITS = {
   messagesPerWindow: 60,
   /** Maximum number of events that a connection can send to rooms within `messageWindow`. In events. */
   triggersPerWindow: 600,
+  /** Maximum number of `write_process` and `resize_process` messages on a connection within `messageWindow`. In messages. */
+  processInputsPerWindow: 2000,
   /** Length of the sliding window for `messagesPerWindow` and `acpSessionCallsPerWindow`. In ms. */
   messageWindow: 10000,
   /** Interval between heartbeats. In ms. */

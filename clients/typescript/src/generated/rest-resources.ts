@@ -147,6 +147,7 @@ import type {
   NewRoom,
   NewRoomEvent,
   NewSession,
+  NewSessionProcess,
   NewSessionPullRequest,
   NewSignInProvider,
   NewTenant,
@@ -162,6 +163,7 @@ import type {
   PlannedRuns,
   Preferences,
   PreferencesPatch,
+  ProcessId,
   Project,
   ProjectId,
   ProjectPage,
@@ -211,6 +213,8 @@ import type {
   SessionId,
   SessionPage,
   SessionPatch,
+  SessionProcess,
+  SessionProcessList,
   SessionPullRequest,
   Settings,
   SettingsPatch,
@@ -603,6 +607,26 @@ export interface SessionRewindsPreviewParams {
   readonly sessionId: SessionId;
   /** First turn to rewind. */
   readonly turnId: TurnId;
+}
+
+export interface SessionProcessesListParams {
+  readonly sessionId: SessionId;
+}
+
+export interface SessionProcessesCreateParams {
+  readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: NewSessionProcess;
+}
+
+export interface SessionProcessesDeleteParams {
+  readonly sessionId: SessionId;
+  readonly processId: ProcessId;
 }
 
 export interface RepositoriesListParams {
@@ -2585,6 +2609,44 @@ export class SessionRewindsRest {
    */
   preview(input: SessionRewindsPreviewParams, options?: RequestOptions): Promise<Answer<RewindPreview>> {
     return this.#rest.request<RewindPreview>({"method":"GET","path":"/api/v1/sessions/{sessionId}/rewind","body":"json","query":["turnId"]}, input, options);
+  }
+}
+
+export class SessionProcessesRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the processes of a session, including those that have exited.
+   *
+   * Requires `session:write`. `GET /api/v1/sessions/{sessionId}/processes`.
+   */
+  list(input: SessionProcessesListParams, options?: RequestOptions): Promise<Answer<SessionProcessList>> {
+    return this.#rest.request<SessionProcessList>({"method":"GET","path":"/api/v1/sessions/{sessionId}/processes","body":"json"}, input, options);
+  }
+
+  /**
+   * Starts a shell or a command on a terminal, in the workspace and the sandbox of the session. Use `attach_process` on `/ws` to see it.
+   * It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, when its user loses the
+   * permission, and after `processIdle`. Without a sandbox, fails with `FORBIDDEN` unless the gateway is in development mode or the session's
+   * agent runs commands. Fails with `INVALID_STATE` beyond `sessionProcesses` or `tenantProcesses`.
+   *
+   * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/processes`.
+   */
+  create(input: SessionProcessesCreateParams, options?: RequestOptions): Promise<Answer<SessionProcess>> {
+    return this.#rest.request<SessionProcess>({"method":"POST","path":"/api/v1/sessions/{sessionId}/processes","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
+  }
+
+  /**
+   * Ends a process as if its terminal were closed, and removes it from the list.
+   *
+   * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`.
+   */
+  delete(input: SessionProcessesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/processes/{processId}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -4898,6 +4960,7 @@ export class RestResources {
   readonly sessionSettings: SessionSettingsRest;
   readonly sessionFiles: SessionFilesRest;
   readonly sessionRewinds: SessionRewindsRest;
+  readonly sessionProcesses: SessionProcessesRest;
   readonly repositories: RepositoriesRest;
   readonly folders: FoldersRest;
   readonly sessionChanges: SessionChangesRest;
@@ -4953,6 +5016,7 @@ export class RestResources {
     this.sessionSettings = new SessionSettingsRest(rest);
     this.sessionFiles = new SessionFilesRest(rest);
     this.sessionRewinds = new SessionRewindsRest(rest);
+    this.sessionProcesses = new SessionProcessesRest(rest);
     this.repositories = new RepositoriesRest(rest);
     this.folders = new FoldersRest(rest);
     this.sessionChanges = new SessionChangesRest(rest);

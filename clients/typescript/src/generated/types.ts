@@ -535,6 +535,19 @@ export interface ArchivedMember {
   role: RoleName;
 }
 
+/**
+ * Subscribes to the screen of a process. A `process.screen` with `snapshot` follows the reply, also if the connection is attached already.
+ * Fails with `INVALID_STATE` unless the connection has joined the session, and with `NOT_FOUND` if the process does not exist. The
+ * subscription ends when the connection leaves the session, or its caller loses the permission.
+ */
+export interface AttachProcess {
+  type: "attach_process";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  sessionId: SessionId;
+  processId: ProcessId;
+}
+
 /** A file sent with a prompt. */
 export type Attachment = InlineAttachment | FileAttachment;
 
@@ -1447,6 +1460,15 @@ export interface DependencyCheck {
   required: boolean;
   /** Cause of the failure, if an operator can fix it: the addresses that were tried and how each of them responded. */
   reason?: ErrorMessage;
+}
+
+/** Unsubscribes from the screen of a process. The process continues. Succeeds also if the connection is not attached. */
+export interface DetachProcess {
+  type: "detach_process";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  sessionId: SessionId;
+  processId: ProcessId;
 }
 
 /** A device of the caller. Stored as the entry `device` in the device's configuration scope. */
@@ -2960,6 +2982,14 @@ export interface JournalData {
     /** Identifies the notifications: for a request of an agent, its `requestId`. */
     key: string;
   };
+  /** A user opened a terminal, or the agent started a command in the background. */
+  "session.process_started": {
+    processId: ProcessId;
+  };
+  /** A user closed a terminal. */
+  "session.process_removed": {
+    processId: ProcessId;
+  };
   /** A repository was registered. */
   "repository.created": {
   };
@@ -3812,6 +3842,14 @@ export interface NewSession {
   mcpServers?: Record<string, McpServerConfig>;
 }
 
+/** Request body for starting a process. */
+export interface NewSessionProcess {
+  /** Command for the shell, on one line. By default the shell is interactive. */
+  command?: string;
+  columns?: TerminalColumns;
+  rows?: TerminalRows;
+}
+
 /** Request body for creating a pull request from the workspace of a session. */
 export interface NewSessionPullRequest {
   title: GithubTitle;
@@ -4133,6 +4171,25 @@ export interface ProcessOutput {
   data: string;
 }
 
+/**
+ * Output of a process, sent to the connections that are attached to it. It is not part of the event log. A connection that reads too slowly
+ * receives a new snapshot in place of the output that it has missed. The gateway answers the queries for the terminal's attributes, modes and
+ * cursor position, so clients must not.
+ */
+export interface ProcessScreen {
+  type: "process.screen";
+  sessionId: SessionId;
+  processId: ProcessId;
+  /** Output with the escape sequences of xterm. Empty if only the size has changed. */
+  data: string;
+  /** Width for which the output was written. */
+  columns: TerminalColumns;
+  /** Height for which the output was written. */
+  rows: TerminalRows;
+  /** True if `data` draws the whole screen and its scrollback. Reset the terminal before writing it. */
+  snapshot?: boolean;
+}
+
 /** The gateway has started a command in the workspace. */
 export interface ProcessStarted {
   type: "process.started";
@@ -4145,6 +4202,14 @@ export interface ProcessStarted {
   purpose: string | "setup";
   /** The command line. */
   command: string;
+}
+
+/** A process of a session has started, exited or been removed. Sent to the connections that have joined the session and may use its processes. */
+export interface ProcessesUpdated {
+  type: "processes.updated";
+  sessionId: SessionId;
+  /** All processes of the session, oldest first. */
+  processes: SessionProcess[];
 }
 
 /** A project groups sessions. Stored as the entry `project` in the project's configuration scope. */
@@ -4588,6 +4653,20 @@ export interface RequestData {
 
 /** ID of a question or permission request from an agent. Unique within the session. */
 export type RequestId = string;
+
+/**
+ * Changes the size of the terminal of a process, for all attached connections. Fails with `INVALID_STATE` if the process has exited. Counts
+ * towards `processInputsPerWindow` instead of `messagesPerWindow`.
+ */
+export interface ResizeProcess {
+  type: "resize_process";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  sessionId: SessionId;
+  processId: ProcessId;
+  columns: TerminalColumns;
+  rows: TerminalRows;
+}
 
 /**
  * Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails
@@ -5472,6 +5551,25 @@ export interface SessionPatch {
   metadata?: Record<string, unknown>;
 }
 
+/** A shell or command that runs on a terminal in the workspace of a session. */
+export interface SessionProcess {
+  id: ProcessId;
+  /** The command line. Absent for an interactive shell. */
+  command?: string;
+  /** User who started it, or in whose turn the agent did. */
+  createdBy: UserId;
+  /** Time of its start. */
+  createdAt: UnixMillis;
+  /** Absent while it runs. 128 and the number of the signal if one ended it; null if its terminal or sandbox was killed. */
+  exitCode?: number | null;
+}
+
+/** The processes of a session. */
+export interface SessionProcessList {
+  /** At most `sessionProcesses` processes, oldest first. */
+  items: SessionProcess[];
+}
+
 /** The pull request of a session. GitLab calls it a merge request. */
 export interface SessionPullRequest {
   /** Number within the repository. */
@@ -6133,6 +6231,9 @@ export interface TerminalBlock {
   terminalId: string;
 }
 
+/** Width of a terminal, in characters. */
+export type TerminalColumns = number;
+
 /** The command of a terminal ended. */
 export interface TerminalComplete {
   type: "terminal.complete";
@@ -6150,6 +6251,9 @@ export interface TerminalComplete {
   /** Name of the signal that ended the command, for example `SIGKILL`. */
   signal?: string;
 }
+
+/** Height of a terminal, in lines. */
+export type TerminalRows = number;
 
 /** A chunk of terminal output. */
 export interface TerminalStream {
@@ -7018,3 +7122,17 @@ export interface WithdrawTurn {
  * path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.
  */
 export type WorkspacePath = string;
+
+/**
+ * Sends keys or pasted text to the terminal of a process. The input is not stored. Fails with `INVALID_STATE` if the process has exited,
+ * or has left more than `processInputBytes` unread. Counts towards `processInputsPerWindow` instead of `messagesPerWindow`.
+ */
+export interface WriteProcess {
+  type: "write_process";
+  /** Correlation ID. The reply or error echoes it. */
+  ref?: Ref;
+  sessionId: SessionId;
+  processId: ProcessId;
+  /** The input, with the escape sequences of xterm. Enter is a carriage return. */
+  data: string;
+}

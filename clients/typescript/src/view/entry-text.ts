@@ -32,6 +32,8 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "session.file_restored": "restored a file in the session",
   "session.file_saved": "saved a file in the session",
   "session.committed": "committed files in the session",
+  "session.process_started": "opened a terminal in the session",
+  "session.process_removed": "closed a terminal in the session",
   "session.delivered": "delivered the work of the session",
   "session.settings_changed": "set the agent's options in the session",
   "session.queue_changed": "changed the queued turns of the session",

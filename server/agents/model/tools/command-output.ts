@@ -15,13 +15,22 @@ export interface CommandEnd {
  * @param units maximum length of the output
  */
 export function describeOutput(output: string, isTruncated: boolean, end: CommandEnd, units: number): string {
-  const plain = stripVTControlCharacters(output.replaceAll("\r\n", "\n")).replace(/^[^\n]*\r/gm, "");
+  const plain = plainText(output);
   const shown = endOf(plain, units);
   const isCut = isTruncated || shown.length < plain.length;
   return withNote(
     isCut ? `…${shown}` : shown,
     [isCut ? "Only the end of the output is shown." : "", describeEnd(end, plain === "")].join(" ").trim(),
   );
+}
+
+/** Returns the first output of a command that continues in the background. */
+export function describeRunning(output: string, units: number): string {
+  return withNote(endOf(plainText(output), units), "The command continues in the background. Use kill to stop it.");
+}
+
+function plainText(output: string): string {
+  return stripVTControlCharacters(output.replaceAll("\r\n", "\n")).replace(/^[^\n]*\r/gm, "");
 }
 
 function describeEnd({ exitCode, signal, timedOutAfter }: CommandEnd, isSilent: boolean): string {

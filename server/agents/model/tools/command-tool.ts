@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { z } from "zod";
+import { relativeToWorkspace } from "../../../files/workspace/workspace-path.ts";
 import { HostedTerminals } from "../../acp/hosted-terminals.ts";
 import type { TerminalHandler } from "../../acp/terminal-handler.ts";
 import { TerminalRequests } from "../../acp/terminal-requests.ts";
@@ -7,7 +8,7 @@ import type { Environment } from "../../process/process-environment.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import { Terminals } from "../../terminals/terminals.ts";
 import { terminalSink } from "../../terminals/tool-terminals.ts";
-import { type CommandEnd, describeOutput } from "./command-output.ts";
+import { type CommandEnd, describeOutput, describeRunning } from "./command-output.ts";
 import { type Tool, type ToolAction, ToolFailure, type ToolOutcome, type ToolRun } from "./tool.ts";
 import { describeTool, parseInput } from "./tool-input.ts";
 
@@ -25,7 +26,11 @@ const CommandInput = z.object({
   timeout: z.int().min(1).max(MAX_SECONDS).optional().describe(`Time limit in seconds. Default: ${DEFAULT_SECONDS}.`),
 });
 
-export interface CommandToolOptions {
+const BackgroundInput = CommandInput.extend({
+  background: z.boolean().optional().describe("Keep it running in a terminal that the user sees, as for a server. It gets no credentials."),
+});
+
+export interface CommandToolOptions extends Pick<AgentContext, "startInBackground"> {
   readonly sandbox: AgentContext["sandbox"];
   /** Absolute path of the workspace. */
   readonly root: string;
@@ -41,16 +46,17 @@ export function commandTool(options: CommandToolOptions): Tool {
     description: describeTool(
       "run_command",
       "Runs a command in the workspace and returns its output. It gets no input. Processes that it leaves in the background are ended.",
-      CommandInput,
+      options.startInBackground === undefined ? CommandInput : BackgroundInput,
     ),
     kind: "execute",
     title: "Run a command",
     async prepare(input, run): Promise<ToolAction> {
-      const { command, folder = "", timeout = DEFAULT_SECONDS } = parseInput(CommandInput, input);
+      const { command, folder = "", timeout = DEFAULT_SECONDS, background = false } = parseInput(BackgroundInput, input);
+      const subject = `${background ? "background" : "run"}\0${folder}\0${command}`;
       return {
         title: command.length > TITLE_LENGTH ? `${command.slice(0, TITLE_LENGTH)}…` : command,
-        permission: { group: "commands", subject: `run\0${folder}\0${command}`, sessionLabel: "Allow this command in this session" },
-        run: () => execute({ command, folder, timeout }, options, run),
+        permission: { group: "commands", subject, sessionLabel: "Allow this command in this session" },
+        run: () => (background ? startInBackground : execute)({ command, folder, timeout }, options, run),
       };
     },
   };
@@ -78,6 +84,17 @@ async function execute({ command, folder, timeout }: CommandRequest, options: Co
     clearInterval(activity);
     await close();
   }
+}
+
+async function startInBackground({ command, folder }: CommandRequest, options: CommandToolOptions, run: ToolRun): Promise<ToolOutcome> {
+  if (options.startInBackground === undefined || options.host()?.terminals) {
+    throw new ToolFailure("Commands cannot run in the background here. Ask the user to start it.");
+  }
+  const line = folder === "" ? command : `cd './${relativeToWorkspace(options.root, folder).replaceAll("'", "'\\''")}' || exit; ${command}`;
+  const { output, exitCode } = await options.startInBackground(line);
+  if (exitCode !== undefined)
+    return { text: describeOutput(output, false, { exitCode, signal: null, timedOutAfter: null }, run.resultUnits) };
+  return { text: describeRunning(output, run.resultUnits) };
 }
 
 async function waitForEnd(terminals: TerminalHandler, terminalId: string, seconds: number, signal: AbortSignal): Promise<CommandEnd> {

@@ -8,6 +8,7 @@ import type { Command } from "../../process/process-group.ts";
 import { projectMounts } from "../mounts/project-mounts.ts";
 import { resolvePath } from "../mounts/resolve-path.ts";
 import { mountsOf } from "../mounts.ts";
+import { ptyFiles } from "../runner/pty-files.ts";
 import { RUNNER, RUNNER_OPTIONS } from "../runner/runner-program.ts";
 import { bubblewrapArguments } from "./bubblewrap.ts";
 import { expandCommand } from "./command-words.ts";
@@ -35,7 +36,7 @@ export async function launchCommand(plan: LaunchPlan): Promise<{ command: Comman
   const { launcher, limits } = isolation;
   const place = { cwd: "/", shell: false };
   if (launcher.kind === "bubblewrap") {
-    const steps = await mountsOf({ ...plan, env: process.env, programs: [RUNNER] });
+    const steps = await mountsOf({ ...plan, env: process.env, programs: programsOf(plan) });
     const { args, inputs } = bubblewrapArguments(isolation, steps, [process.execPath, ...RUNNER_OPTIONS, RUNNER]);
     // Programs inside can read this environment.
     return { command: { ...place, command: launcher.program, args, env: { PATH: process.env["PATH"] ?? "" } }, inputs };
@@ -46,8 +47,14 @@ export async function launchCommand(plan: LaunchPlan): Promise<{ command: Comman
   return { command: { ...place, cwd: process.cwd(), command, args, env: minimalEnvironment(process.env, ENGINE_VARIABLES) }, inputs: [] };
 }
 
+/** Returns the files of the gateway that run inside. Only the sandbox of an agent can get terminals. */
+function programsOf({ entry }: LaunchPlan): string[] {
+  return [RUNNER, ...(entry === undefined ? [] : ptyFiles())];
+}
+
 /** Returns the mounts for `SANDBOX_COMMAND`, outer ones first. The system and the agents' programs come from the operator's image. */
-async function containerMounts({ isolation, workspace, home, scratch }: LaunchPlan): Promise<Mount[]> {
+async function containerMounts(plan: LaunchPlan): Promise<Mount[]> {
+  const { isolation, workspace, home, scratch } = plan;
   const hidden = isolation.hidden.flatMap((path) => resolvePath(path) ?? []);
   const mounts: Mount[] = [];
   for (const target of isolation.read) {
@@ -64,7 +71,7 @@ async function containerMounts({ isolation, workspace, home, scratch }: LaunchPl
   const own = [workspace, home.path].map((path) => ({ source: path, target: path, isWritable: true }));
   const all = [
     ...mounts,
-    { source: RUNNER, target: RUNNER, isWritable: false },
+    ...programsOf(plan).map((path) => ({ source: path, target: path, isWritable: false })),
     ...own,
     ...projectMounts(isolation, workspace),
     ...home.mounts,

@@ -21,6 +21,7 @@ interface LimitsOptions extends Pick<AgentContext, "workspace" | "provisions" | 
 
 /** Enforces the limits of a sandbox from outside, by what the kernel reports about its processes. */
 export class LimitsPart implements SandboxPart {
+  readonly isShared = true;
   readonly #isolation: Pick<Isolation, "launcher" | "limits">;
   readonly #options: LimitsOptions;
   #release: (() => void) | undefined;

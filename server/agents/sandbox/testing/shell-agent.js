@@ -3,7 +3,9 @@ import { createInterface } from "node:readline";
 
 /* An agent that runs its prompt in a shell and answers with the output. After `terminal `, it asks the gateway to run it. */
 
-const RESULTS = { initialize: { protocolVersion: 1 }, "session/new": { sessionId: "only" } };
+/** With `LOADS_SESSION`, the first prompt after a restart does not begin with the earlier conversation. */
+const abilities = process.env.LOADS_SESSION ? { agentCapabilities: { loadSession: true } } : {};
+const RESULTS = { initialize: { protocolVersion: 1, ...abilities }, "session/new": { sessionId: "only" }, "session/load": {} };
 const waiting = new Map();
 let isCancelled = false;
 let cancel = () => undefined;

@@ -105,6 +105,7 @@ export class SessionClones implements SessionRepositories {
   readonly complete: ProvisionSource = async (starting, earlier) => {
     const home = await this.#homeWithMirror(starting, earlier);
     if ((starting.session.source ?? starting.session.repository) === null) return {};
+    if (starting.isTerminal) return { home };
     return { home, instructions: await this.#options.setups.run(starting, { ...earlier, home }) };
   };
 

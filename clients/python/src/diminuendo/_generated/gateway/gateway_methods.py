@@ -40,6 +40,7 @@ from .types import (
     OptionId,
     OptionValue,
     Pong,
+    ProcessId,
     ProjectId,
     Prompt,
     RepositoryReference,
@@ -61,6 +62,8 @@ from .types import (
     SettingValues,
     SourceReference,
     StateSnapshot,
+    TerminalColumns,
+    TerminalRows,
     Triggered,
     TurnId,
     UserId,
@@ -879,6 +882,96 @@ class GatewayMethods(ABC):
                 "sessionId": session_id,
                 "optionId": option_id,
                 "value": value,
+            },
+        )
+        return reply
+
+    async def attach_process(
+        self,
+        *,
+        session_id: SessionId,
+        process_id: ProcessId,
+    ) -> Ack:
+        """Subscribes to the screen of a process. A `process.screen` with `snapshot` follows the reply, also if the connection is attached already.
+        Fails with `INVALID_STATE` unless the connection has joined the session, and with `NOT_FOUND` if the process does not exist. The
+        subscription ends when the connection leaves the session, or its caller loses the permission.
+
+        Requires `session:write`. The reply is `ack`.
+        """
+        reply: Ack = await self.request(
+            "attach_process",
+            {
+                "sessionId": session_id,
+                "processId": process_id,
+            },
+        )
+        return reply
+
+    async def detach_process(
+        self,
+        *,
+        session_id: SessionId,
+        process_id: ProcessId,
+    ) -> Ack:
+        """Unsubscribes from the screen of a process. The process continues. Succeeds also if the connection is not attached.
+
+        Requires `session:write`. The reply is `ack`.
+        """
+        reply: Ack = await self.request(
+            "detach_process",
+            {
+                "sessionId": session_id,
+                "processId": process_id,
+            },
+        )
+        return reply
+
+    async def write_process(
+        self,
+        *,
+        session_id: SessionId,
+        process_id: ProcessId,
+        data: str,
+    ) -> Ack:
+        """Sends keys or pasted text to the terminal of a process. The input is not stored. Fails with `INVALID_STATE` if the process has exited,
+        or has left more than `processInputBytes` unread. Counts towards `processInputsPerWindow` instead of `messagesPerWindow`.
+
+        Requires `session:write`. The reply is `ack`.
+
+        Arguments:
+
+        - data: The input, with the escape sequences of xterm. Enter is a carriage return.
+        """
+        reply: Ack = await self.request(
+            "write_process",
+            {
+                "sessionId": session_id,
+                "processId": process_id,
+                "data": data,
+            },
+        )
+        return reply
+
+    async def resize_process(
+        self,
+        *,
+        session_id: SessionId,
+        process_id: ProcessId,
+        columns: TerminalColumns,
+        rows: TerminalRows,
+    ) -> Ack:
+        """Changes the size of the terminal of a process, for all attached connections. Fails with `INVALID_STATE` if the process has exited. Counts
+        towards `processInputsPerWindow` instead of `messagesPerWindow`.
+
+        Requires `session:write`. The reply is `ack`.
+        """
+        reply: Ack = await self.request(
+            "resize_process",
+            {
+                "sessionId": session_id,
+                "processId": process_id,
+                "columns": columns,
+                "rows": rows,
             },
         )
         return reply

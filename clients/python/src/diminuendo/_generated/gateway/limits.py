@@ -265,6 +265,27 @@ ROOMS_PER_HOUR: Final = 100
 JOINED_ROOMS: Final = 1000
 """Maximum number of rooms that a connection can join at the same time. In rooms."""
 
+PROCESS_INPUTS_PER_WINDOW: Final = 2000
+"""Maximum number of `write_process` and `resize_process` messages on a connection within `messageWindow`. In messages."""
+
+SESSION_PROCESSES: Final = 8
+"""Maximum number of processes of a session. A new one replaces the oldest that has exited. In processes."""
+
+TENANT_PROCESSES: Final = 64
+"""Maximum number of running processes in all sessions of a tenant, on each gateway. In processes."""
+
+PROCESS_IDLE: Final = 1800000
+"""Time without an attached connection or a turn after which the processes of a session end. In ms."""
+
+PROCESS_OUTPUT_RATE: Final = 1048576
+"""Maximum rate at which the output of a process is read. A faster process blocks. In bytes/s."""
+
+PROCESS_INPUT_BYTES: Final = 1048576
+"""Amount of unread input from which `write_process` is rejected. In bytes."""
+
+PROCESS_SCROLLBACK: Final = 2000
+"""Maximum number of lines above the screen in the snapshot of a terminal. It has fewer if it would exceed `eventBytes`. In lines."""
+
 TRIGGERS_PER_WINDOW: Final = 600
 """Maximum number of events that a connection can send to rooms within `messageWindow`. In events."""
 

@@ -178,6 +178,7 @@ from .types import (
     Permission,
     PlannedRuns,
     Preferences,
+    ProcessId,
     Project,
     ProjectId,
     ProjectName,
@@ -238,6 +239,8 @@ from .types import (
     SessionId,
     SessionName,
     SessionPage,
+    SessionProcess,
+    SessionProcessList,
     SessionPullRequest,
     SettingValues,
     Settings,
@@ -264,6 +267,8 @@ from .types import (
     TenantNote,
     TenantPage,
     TenantState,
+    TerminalColumns,
+    TerminalRows,
     TimeZone,
     TimeoutMinutes,
     TransferProblem,
@@ -2010,6 +2015,102 @@ class SessionRewindsOperations:
         answer = await self._requester.request(request)
         body: RewindPreview = answer.body
         return body
+
+
+class SessionProcessesOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        session_id: SessionId,
+    ) -> SessionProcessList:
+        """Lists the processes of a session, including those that have exited.
+
+        `GET /api/v1/sessions/{sessionId}/processes`. Requires `session:write`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/processes",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: SessionProcessList = answer.body
+        return body
+
+    async def create(
+        self,
+        *,
+        session_id: SessionId,
+        idempotency_key: Optional[str] = None,
+        command: Optional[str] = None,
+        columns: Optional[TerminalColumns] = None,
+        rows: Optional[TerminalRows] = None,
+    ) -> SessionProcess:
+        """Starts a shell or a command on a terminal, in the workspace and the sandbox of the session. Use `attach_process` on `/ws` to see it.
+        It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, when its user loses the
+        permission, and after `processIdle`. Without a sandbox, fails with `FORBIDDEN` unless the gateway is in development mode or the session's
+        agent runs commands. Fails with `INVALID_STATE` beyond `sessionProcesses` or `tenantProcesses`.
+
+        `POST /api/v1/sessions/{sessionId}/processes`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - command: Command for the shell, on one line. By default the shell is interactive.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/processes",
+            path_parameters={
+                "sessionId": session_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            statuses=[201],
+            takes_key=True,
+            body=gathered(
+                {},
+                {
+                    "command": command,
+                    "columns": columns,
+                    "rows": rows,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: SessionProcess = answer.body
+        return body
+
+    async def delete(
+        self,
+        *,
+        session_id: SessionId,
+        process_id: ProcessId,
+    ) -> None:
+        """Ends a process as if its terminal were closed, and removes it from the list.
+
+        `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`. Requires `session:write`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/sessions/{sessionId}/processes/{processId}",
+            path_parameters={
+                "sessionId": session_id,
+                "processId": process_id,
+            },
+            statuses=[204],
+        )
+        await self._requester.request(request)
 
 
 class RepositoriesOperations:
@@ -10043,6 +10144,7 @@ class GatewayOperations:
         self.session_settings = SessionSettingsOperations(requester)
         self.session_files = SessionFilesOperations(requester)
         self.session_rewinds = SessionRewindsOperations(requester)
+        self.session_processes = SessionProcessesOperations(requester)
         self.repositories = RepositoriesOperations(requester)
         self.folders = FoldersOperations(requester)
         self.session_changes = SessionChangesOperations(requester)

@@ -4,7 +4,7 @@
 
 - `session:create`: Create and fork sessions.
 - `session:read`: Read sessions, their events and their files.
-- `session:write`: Change sessions, run and stop turns, and answer questions.
+- `session:write`: Change sessions, run and stop turns, answer questions, and use terminals.
 - `session:delete`: Delete sessions.
 - `session:archive`: Archive and unarchive sessions.
 - `session:steer`: Send guidance to a running turn.

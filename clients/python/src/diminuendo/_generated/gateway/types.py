@@ -1321,6 +1321,23 @@ class ArchivedMember(TypedDict):
     role: RoleName
 
 
+ProcessId: TypeAlias = str
+"""ID of a process that the gateway runs for a session."""
+
+
+class AttachProcess(TypedDict):
+    """Subscribes to the screen of a process. A `process.screen` with `snapshot` follows the reply, also if the connection is attached already.
+    Fails with `INVALID_STATE` unless the connection has joined the session, and with `NOT_FOUND` if the process does not exist. The
+    subscription ends when the connection leaves the session, or its caller loses the permission.
+    """
+
+    type: Literal["attach_process"]
+    ref: NotRequired[Ref]
+    """Correlation ID. The reply or error echoes it."""
+    sessionId: SessionId
+    processId: ProcessId
+
+
 class InlineAttachment(TypedDict):
     """A file sent with a prompt, including its content."""
 
@@ -2617,6 +2634,16 @@ class DependencyCheck(TypedDict):
     """Cause of the failure, if an operator can fix it: the addresses that were tried and how each of them responded."""
 
 
+class DetachProcess(TypedDict):
+    """Unsubscribes from the screen of a process. The process continues. Succeeds also if the connection is not attached."""
+
+    type: Literal["detach_process"]
+    ref: NotRequired[Ref]
+    """Correlation ID. The reply or error echoes it."""
+    sessionId: SessionId
+    processId: ProcessId
+
+
 class Device(TypedDict):
     """A device of the caller. Stored as the entry `device` in the device's configuration scope."""
 
@@ -3435,10 +3462,6 @@ class PullRequestUpdated(TypedDict):
     ts: UnixMillis
     """Time of the event, in Unix milliseconds."""
     pullRequest: SessionPullRequest
-
-
-ProcessId: TypeAlias = str
-"""ID of a process that the gateway runs for a session."""
 
 
 class ProcessStarted(TypedDict):
@@ -5390,6 +5413,22 @@ class NewSession(TypedDict):
     """
 
 
+TerminalColumns: TypeAlias = int
+"""Width of a terminal, in characters."""
+
+TerminalRows: TypeAlias = int
+"""Height of a terminal, in lines."""
+
+
+class NewSessionProcess(TypedDict):
+    """Request body for starting a process."""
+
+    command: NotRequired[str]
+    """Command for the shell, on one line. By default the shell is interactive."""
+    columns: NotRequired[TerminalColumns]
+    rows: NotRequired[TerminalRows]
+
+
 class NewSessionPullRequest(TypedDict):
     """Request body for creating a pull request from the workspace of a session."""
 
@@ -5627,6 +5666,48 @@ class ProblemDetails(TypedDict):
     """Time to wait before retrying, in milliseconds."""
 
 
+class ProcessScreen(TypedDict):
+    """Output of a process, sent to the connections that are attached to it. It is not part of the event log. A connection that reads too slowly
+    receives a new snapshot in place of the output that it has missed. The gateway answers the queries for the terminal's attributes, modes and
+    cursor position, so clients must not.
+    """
+
+    type: Literal["process.screen"]
+    sessionId: SessionId
+    processId: ProcessId
+    data: str
+    """Output with the escape sequences of xterm. Empty if only the size has changed."""
+    columns: TerminalColumns
+    """Width for which the output was written."""
+    rows: TerminalRows
+    """Height for which the output was written."""
+    snapshot: NotRequired[bool]
+    """True if `data` draws the whole screen and its scrollback. Reset the terminal before writing it."""
+
+
+class SessionProcess(TypedDict):
+    """A shell or command that runs on a terminal in the workspace of a session."""
+
+    id: ProcessId
+    command: NotRequired[str]
+    """The command line. Absent for an interactive shell."""
+    createdBy: UserId
+    """User who started it, or in whose turn the agent did."""
+    createdAt: UnixMillis
+    """Time of its start."""
+    exitCode: NotRequired[Optional[int]]
+    """Absent while it runs. 128 and the number of the signal if one ended it; null if its terminal or sandbox was killed."""
+
+
+class ProcessesUpdated(TypedDict):
+    """A process of a session has started, exited or been removed. Sent to the connections that have joined the session and may use its processes."""
+
+    type: Literal["processes.updated"]
+    sessionId: SessionId
+    processes: list[SessionProcess]
+    """All processes of the session, oldest first."""
+
+
 class Project(TypedDict):
     """A project groups sessions. Stored as the entry `project` in the project's configuration scope."""
 
@@ -5855,6 +5936,20 @@ class RepositoryPatch(TypedDict):
     """New command for new clones."""
     copyFiles: NotRequired[CopyFiles]
     """New list of ignored files for new clones. It may be empty."""
+
+
+class ResizeProcess(TypedDict):
+    """Changes the size of the terminal of a process, for all attached connections. Fails with `INVALID_STATE` if the process has exited. Counts
+    towards `processInputsPerWindow` instead of `messagesPerWindow`.
+    """
+
+    type: Literal["resize_process"]
+    ref: NotRequired[Ref]
+    """Correlation ID. The reply or error echoes it."""
+    sessionId: SessionId
+    processId: ProcessId
+    columns: TerminalColumns
+    rows: TerminalRows
 
 
 class RestoreFile(TypedDict):
@@ -6410,6 +6505,13 @@ class SessionPatch(TypedDict):
     """Project that the session belongs to. Null removes the session from its project."""
     metadata: NotRequired[dict[str, Any]]
     """Custom data of the client. Replaces the previous data as a whole."""
+
+
+class SessionProcessList(TypedDict):
+    """The processes of a session."""
+
+    items: list[SessionProcess]
+    """At most `sessionProcesses` processes, oldest first."""
 
 
 class SessionSynced(TypedDict):
@@ -7219,3 +7321,17 @@ class WithdrawTurn(TypedDict):
     sessionId: SessionId
     turnId: TurnId
     """The queued turn."""
+
+
+class WriteProcess(TypedDict):
+    """Sends keys or pasted text to the terminal of a process. The input is not stored. Fails with `INVALID_STATE` if the process has exited,
+    or has left more than `processInputBytes` unread. Counts towards `processInputsPerWindow` instead of `messagesPerWindow`.
+    """
+
+    type: Literal["write_process"]
+    ref: NotRequired[Ref]
+    """Correlation ID. The reply or error echoes it."""
+    sessionId: SessionId
+    processId: ProcessId
+    data: str
+    """The input, with the escape sequences of xterm. Enter is a carriage return."""

@@ -1,0 +1,82 @@
+import type { JSX } from "preact";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { SessionProcess } from "#sdk";
+import { terminalText as text } from "../texts/terminal.ts";
+import { Failure } from "../ui/failure.tsx";
+import { AttachedTerminal } from "./attached-terminal.ts";
+import { TOUCH_KEYS } from "./keys.ts";
+
+interface TerminalViewProps {
+  readonly sessionId: string;
+  readonly process: SessionProcess;
+  readonly name: string;
+  readonly isShown: boolean;
+  /** A number other than 0 moves the focus into the terminal, each time that it changes. */
+  readonly focusRequest: number;
+  readonly forScreenReader: boolean;
+  /** Moves the focus to the list of terminals. */
+  readonly onLeave: () => void;
+}
+
+/** The screen of one process. */
+export function TerminalView({
+  sessionId,
+  process,
+  name,
+  isShown,
+  focusRequest,
+  forScreenReader,
+  onLeave,
+}: TerminalViewProps): JSX.Element {
+  const screen = useRef<HTMLDivElement>(null);
+  const end = useRef<HTMLSpanElement>(null);
+  const [terminal, setTerminal] = useState<AttachedTerminal | null>(null);
+  const { id: processId, exitCode } = process;
+  useLayoutEffect(() => {
+    if (screen.current === null) return;
+    const leave = (isBackwards: boolean) => (isBackwards ? onLeave() : end.current?.focus());
+    const attached = new AttachedTerminal({ sessionId, processId, element: screen.current, leave });
+    setTerminal(attached);
+    return () => attached.dispose();
+  }, [sessionId, processId]);
+  useEffect(() => {
+    if (terminal === null) return;
+    terminal.hasExited = exitCode !== undefined;
+    terminal.xterm.options.screenReaderMode = forScreenReader;
+    terminal.xterm.textarea?.setAttribute("aria-label", text.input(name));
+  }, [terminal, exitCode, forScreenReader, name]);
+  useLayoutEffect(() => {
+    if (focusRequest !== 0 && isShown) terminal?.xterm.focus();
+  }, [terminal, focusRequest]);
+  const press = (data: string) => {
+    const isApplication = terminal?.xterm.modes.applicationCursorKeysMode === true;
+    terminal?.xterm.input(isApplication ? data.replace("[", "O") : data);
+  };
+  const problem = terminal?.problem.value ?? null;
+  return (
+    <div class="terminal-view" hidden={!isShown}>
+      {problem !== null && <Failure message={problem} onRetry={() => terminal?.attach()} />}
+      <div class="terminal-screen" ref={screen} />
+      <span class="terminal-end" ref={end} tabIndex={-1}>
+        {text.end}
+      </span>
+      <p class="terminal-state" role="status">
+        {exitCode !== undefined ? text.exited(exitCode) : terminal?.isAttached.value === false && text.connecting}
+      </p>
+      <fieldset class="terminal-keys" aria-label={text.keys}>
+        {(Object.keys(TOUCH_KEYS) as (keyof typeof TOUCH_KEYS)[]).map((key) => (
+          <button
+            key={key}
+            type="button"
+            aria-label={text.keyLabels[key]}
+            // The keyboard stays open.
+            onMouseDown={(event) => event.preventDefault()}
+            onClick={() => press(TOUCH_KEYS[key])}
+          >
+            {text.keyNames[key]}
+          </button>
+        ))}
+      </fieldset>
+    </div>
+  );
+}

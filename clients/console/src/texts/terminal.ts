@@ -1,0 +1,21 @@
+/** Texts of the terminal, which are loaded with it. */
+export const terminalText = {
+  terminals: "Terminals",
+  shell: (number: number) => (number === 1 ? "Shell" : `Shell ${number}`),
+  open: "New terminal",
+  openFirst: "Open a terminal",
+  opening: "Opening a terminal…",
+  close: (name: string) => `Close ${name}`,
+  none: "Run commands in the workspace of this session. They continue when you leave the page.",
+  notPermitted: "Only those who can direct this session's agent can use its terminals.",
+  input: (name: string) => `${name}. F6 leaves the terminal.`,
+  leaveHint: "leaves the terminal",
+  end: "End of the terminal",
+  screenReader: "Screen reader mode",
+  connecting: "Connecting…",
+  exited: (code: number | null) => (code === null ? "The terminal was killed." : `Exited with code ${code}.`),
+  inputLost: (reason: string) => `Input may be lost. ${reason}`,
+  keys: "Keys",
+  keyNames: { escape: "Esc", tab: "Tab", interrupt: "Ctrl C", left: "←", up: "↑", down: "↓", right: "→" },
+  keyLabels: { escape: "Esc", tab: "Tab", interrupt: "Ctrl C", left: "Left", up: "Up", down: "Down", right: "Right" },
+} as const;

@@ -1,0 +1,13 @@
+import type { Mutant } from "./mutant.ts";
+import { changed, onHttp, onServerFrame } from "./tamper.ts";
+
+/** Servers that violate the requirements for terminals. */
+export const PROCESS_MUTANTS: readonly Mutant[] = [
+  onServerFrame({ name: "snapshot-empty", rule: "WS-PROCESS-1", about: "Forgets the earlier output of a process." }, (frame) =>
+    frame["type"] === "process.screen" && frame["snapshot"] === true ? changed(frame, { data: "" }) : frame,
+  ),
+  onHttp({ name: "processes-unlisted", rule: "REST-PROCESS-1", about: "Lists no process." }, () => ({
+    answer: (request, answer) =>
+      request.path.endsWith("/processes") && answer.status === 200 ? { ...answer, body: { items: [] } } : answer,
+  })),
+];

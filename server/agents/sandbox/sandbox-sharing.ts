@@ -1,0 +1,40 @@
+import type { AgentEvent } from "../runtime/agent-runtime.ts";
+import type { RunnerSandbox } from "./runner-sandbox.ts";
+
+/** Variable that the processes of terminals have. All other processes of a shared sandbox belong to the agent. */
+export const TERMINAL_MARKER = "DIMINUENDO_TERMINAL";
+
+export type SandboxRole = "agent" | "terminals";
+
+/** The place of one `Sandbox` in a `SandboxSharing`. */
+export interface SandboxShare {
+  readonly sharing: SandboxSharing;
+  readonly role: SandboxRole;
+}
+
+/**
+ * Lets the agent and the terminals of a session run in one sandbox, if their rules and mounts are the same. Each has its own `Sandbox`, with
+ * its own proxies and processes. The sandbox stays open until both are closed.
+ */
+export class SandboxSharing {
+  /** Receives the events about the sandbox as a whole, which can outlive the agent that has opened it. */
+  report: (event: AgentEvent) => void = () => undefined;
+  readonly #latest: Partial<Record<SandboxRole, RunnerSandbox>> = {};
+
+  /** Whether terminals have been started. */
+  get hasTerminals(): boolean {
+    return this.#latest.terminals !== undefined;
+  }
+
+  /** Replaces the former sandbox of a role. */
+  add(role: SandboxRole, sandbox: RunnerSandbox): void {
+    this.#latest[role] = sandbox;
+  }
+
+  /** Returns the sandbox of the other role. One that was replaced has no partner. */
+  partnerOf(sandbox: RunnerSandbox): RunnerSandbox | undefined {
+    const { agent, terminals } = this.#latest;
+    if (sandbox === agent) return terminals;
+    return sandbox === terminals ? agent : undefined;
+  }
+}

@@ -1,0 +1,166 @@
+import { resolve } from "node:path";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { AgentConfig, HostedProcesses, ScreenUpdate, SessionProcess } from "../../../generated/gateway/types.ts";
+import { minimalEnvironment } from "../../agents/process/process-environment.ts";
+import type { Sandbox } from "../../agents/process/sandbox.ts";
+import { PtyProcess } from "../../agents/pty/pty-process.ts";
+import type { AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
+import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
+import { SandboxSharing, TERMINAL_MARKER } from "../../agents/sandbox/sandbox-sharing.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { found } from "../../core/request/resource.ts";
+import { SerialQueue } from "../../core/util/serial-queue.ts";
+import type { FromHost } from "./host-protocol.ts";
+import { entryDigest } from "./start-digests.ts";
+
+/** `PROMPT_DIRTRIM` shortens the long path of the workspace in the prompt of bash. */
+const TERMINAL_VARIABLES = { TERM: "xterm-256color", COLORTERM: "truecolor", PROMPT_DIRTRIM: "1", [TERMINAL_MARKER]: "1" };
+
+/** The connection to the current gateway. Messages are lost while there is none. */
+export interface GatewayChannel {
+  readonly send: (message: FromHost) => void;
+  readonly drained: () => Promise<void>;
+}
+
+type Size = Pick<ScreenUpdate, "columns" | "rows">;
+
+/** Everything that an agent host needs to start a process. */
+export interface ProcessOrder extends Size {
+  readonly tenantId: string;
+  readonly process: SessionProcess;
+  readonly entry: AgentConfig;
+  readonly workspace: string;
+  readonly provisions: AgentProvisions;
+}
+
+/** Methods that the gateway calls. */
+export type ProcessMethods = Pick<SessionTerminals, "start" | "write" | "resize" | "requestSnapshot" | "remove" | "end">;
+
+interface Terminal {
+  view: SessionProcess;
+  readonly pty: PtyProcess;
+}
+
+/** The processes of a session in the agent host. They keep their sandbox open while any of them runs. */
+export class SessionTerminals {
+  readonly sharing = new SandboxSharing();
+  readonly #sessionId: string;
+  readonly #gateway: GatewayChannel;
+  /** By ID, oldest first. */
+  readonly #terminals = new Map<string, Terminal>();
+  readonly #changes = new SerialQueue();
+  #openChanges = 0;
+  #origin = { tenantId: "", entry: "" };
+  #sandbox: Sandbox | undefined;
+
+  constructor(sessionId: string, gateway: GatewayChannel) {
+    this.#sessionId = sessionId;
+    this.#gateway = gateway;
+  }
+
+  get isInUse(): boolean {
+    return this.#terminals.size > 0 || this.#openChanges > 0;
+  }
+
+  get summary(): HostedProcesses {
+    return { type: "processes", sessionId: this.#sessionId, ...this.#origin, items: [...this.#terminals.values()].map(({ view }) => view) };
+  }
+
+  /** No-op if the process exists. @throws GatewayError INVALID_STATE, AGENT_UNAVAILABLE; AgentError */
+  start(order: ProcessOrder): Promise<void> {
+    return this.#change(async () => {
+      const { tenantId, entry, process: view } = order;
+      if (this.#terminals.has(view.id)) return;
+      if (this.#running.length >= LIMITS.sessionProcesses) {
+        throw new GatewayError("INVALID_STATE", `The session has the maximum of ${LIMITS.sessionProcesses} terminals. Close one first.`);
+      }
+      const terminal = { view, pty: await this.#open(order) };
+      const exited = this.#terminals.values().find((one) => one.view.exitCode !== undefined);
+      if (exited !== undefined && this.#terminals.size >= LIMITS.sessionProcesses) this.#terminals.delete(exited.view.id);
+      this.#terminals.set(view.id, terminal);
+      this.#origin = { tenantId, entry: entryDigest(entry, process.env) };
+      this.#gateway.send(this.summary);
+      void terminal.pty.exited.then((exitCode) =>
+        this.#change(async () => {
+          terminal.view = { ...view, exitCode };
+          if (this.#terminals.has(view.id)) this.#gateway.send(this.summary);
+        }),
+      );
+    });
+  }
+
+  /** @throws GatewayError NOT_FOUND, INVALID_STATE */
+  write(processId: string, data: string): void {
+    this.#find(processId).write(data);
+  }
+
+  /** @throws GatewayError NOT_FOUND, INVALID_STATE */
+  resize(processId: string, size: Size): void {
+    this.#find(processId).resize(size);
+  }
+
+  /** @throws GatewayError NOT_FOUND */
+  requestSnapshot(processId: string): void {
+    this.#find(processId).requestSnapshot();
+  }
+
+  /** @throws GatewayError NOT_FOUND */
+  remove(processId: string): Promise<void> {
+    return this.#change(async () => {
+      await this.#find(processId).end();
+      this.#terminals.delete(processId);
+      this.#gateway.send(this.summary);
+    });
+  }
+
+  /** Removes all processes, and kills what they have left behind. */
+  end(): Promise<void> {
+    return this.#change(async () => {
+      if (this.#terminals.size === 0) return;
+      await Promise.all(this.#running.map(({ pty }) => pty.end()));
+      this.#terminals.clear();
+      await this.#closeUnused();
+      this.#gateway.send(this.summary);
+    });
+  }
+
+  get #running(): Terminal[] {
+    return [...this.#terminals.values()].filter(({ view }) => view.exitCode === undefined);
+  }
+
+  #find(processId: string): PtyProcess {
+    return found(this.#terminals.get(processId), "process").pty;
+  }
+
+  #change(run: () => Promise<void>): Promise<void> {
+    this.#openChanges++;
+    return this.#changes.run("", () => run().finally(() => this.#closeUnused())).finally(() => this.#openChanges--);
+  }
+
+  async #closeUnused(): Promise<void> {
+    if (this.#running.length > 0) return;
+    await this.#sandbox?.close();
+    this.#sandbox = undefined;
+  }
+
+  #open({ process: { id: processId, command }, entry, workspace, provisions, columns, rows }: ProcessOrder): Promise<PtyProcess> {
+    const [sessionId, { send, drained }] = [this.#sessionId, this.#gateway];
+    const warn = (message: string, detail: unknown) => send({ type: "warn", sessionId, message, detail });
+    const share = { sharing: this.sharing, role: "terminals" } as const;
+    this.#sandbox ??= createSandbox({ entry, workspace, provisions, share, warn, report: () => undefined });
+    return PtyProcess.start({
+      sandbox: this.#sandbox,
+      isolation: provisions.isolation,
+      cwd: resolve(workspace),
+      env: { LANG: "C.UTF-8", ...minimalEnvironment(process.env), ...provisions.environment, ...TERMINAL_VARIABLES },
+      command,
+      columns,
+      rows,
+      warn,
+      onUpdate(update) {
+        send({ type: "screen", sessionId, processId, update });
+        return drained();
+      },
+    });
+  }
+}

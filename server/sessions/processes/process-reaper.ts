@@ -1,0 +1,43 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { HostedProcesses } from "../../../generated/gateway/types.ts";
+import type { AgentHosts } from "../hosting/agent-hosts.ts";
+
+export interface ProcessReaperOptions {
+  readonly hosts: Pick<AgentHosts, "processes" | "processesOf" | "endProcesses">;
+  /** Whether a connection is attached to a process of the session, or a turn has run since a time. */
+  readonly isInUse: (session: HostedProcesses, since: number) => Promise<boolean>;
+  /** Whether a user may still use terminals. */
+  readonly isPermitted: (tenantId: string, userId: string) => Promise<boolean>;
+  readonly now: () => number;
+  readonly warn: (sessionId: string, error: unknown) => void;
+}
+
+/** Ends the processes that nobody uses, and those of users who have lost their access. */
+export class ProcessReaper {
+  readonly #options: ProcessReaperOptions;
+  /** By session, in Unix milliseconds. A restart begins the time again. */
+  #usedAt = new Map<string, number>();
+
+  constructor(options: ProcessReaperOptions) {
+    this.#options = options;
+  }
+
+  /** Never rejects. */
+  async run(): Promise<void> {
+    const { hosts, now, warn } = this.#options;
+    const sessions = hosts.processes;
+    this.#usedAt = new Map(sessions.map(({ sessionId }) => [sessionId, this.#usedAt.get(sessionId) ?? now()]));
+    await Promise.all(sessions.map((session) => this.#check(session).catch((error: unknown) => warn(session.sessionId, error))));
+  }
+
+  async #check(session: HostedProcesses): Promise<void> {
+    const { hosts, isInUse, isPermitted, now } = this.#options;
+    const { tenantId, sessionId, items } = session;
+    const usedAt = this.#usedAt.get(sessionId) ?? now();
+    if (await isInUse(session, usedAt)) this.#usedAt.set(sessionId, now());
+    else if (now() - usedAt >= LIMITS.processIdle) return hosts.endProcesses(sessionId);
+    for (const { id, createdBy } of items) {
+      if (!(await isPermitted(tenantId, createdBy))) await hosts.processesOf(sessionId)?.call(sessionId, "remove", id);
+    }
+  }
+}

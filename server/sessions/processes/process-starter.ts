@@ -1,0 +1,119 @@
+import { mkdir } from "node:fs/promises";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
+import type { SessionProcess } from "../../../generated/gateway/types.ts";
+import { AgentError, type AgentProvisions } from "../../agents/runtime/agent-runtime.ts";
+import { GatewayError } from "../../core/request/gateway-error.ts";
+import { eventEntry, type Origin } from "../../core/storage/journal-entry.ts";
+import type { Statement } from "../../core/storage/requests.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import type { ProcessOrder } from "../hosting/session-terminals.ts";
+import { sessionNotFound } from "../session-not-found.ts";
+import type { SessionParts } from "../session-parts.ts";
+import type { SessionRuntime } from "../session-runtime.ts";
+import { workspaceOf } from "../workspace-of.ts";
+
+/** Maximum time in ms for which a start waits for the clone of the session's repository. */
+const CLONE_MS = 20_000;
+
+export interface ProcessStarterOptions extends Pick<SessionParts, "catalogue" | "hosts" | "provisions" | "sandboxPolicy"> {
+  readonly storage: Storage;
+  readonly isDevelopment: boolean;
+}
+
+/** The cause of a start. */
+interface StartRequest {
+  readonly session: SessionRuntime;
+  readonly origin: Origin;
+  /** Checks the caller, once nothing else speaks against the start. */
+  readonly admit?: () => Promise<void>;
+  /** Returns further statements for the transaction that records the start. */
+  readonly also?: () => Statement[];
+}
+
+/** Decides whether a process may start, prepares its place, and records it. */
+export class ProcessStarter {
+  readonly #options: ProcessStarterOptions;
+  /** Tenants of the processes that are starting, by process. */
+  readonly #starting = new Map<string, string>();
+
+  constructor(options: ProcessStarterOptions) {
+    this.#options = options;
+  }
+
+  /** @throws GatewayError FORBIDDEN, SESSION_NOT_FOUND, SESSION_ARCHIVED, INVALID_STATE, AGENT_UNAVAILABLE */
+  async start(
+    process: SessionProcess,
+    size: Pick<ProcessOrder, "columns" | "rows">,
+    { session, origin, admit, also }: StartRequest,
+  ): Promise<void> {
+    const { hosts, storage } = this.#options;
+    const { tenantId } = session.log;
+    const { record } = session;
+    checkOpen(session);
+    const entry = this.#entryOf(record.agentType);
+    this.#checkLimit(tenantId);
+    this.#starting.set(process.id, tenantId);
+    try {
+      await admit?.();
+      const workspace = workspaceOf(storage.layout, record);
+      const provisions = await this.#provide(tenantId, session, workspace);
+      const link = await hosts.forProcess(record.id, LIVE_SESSION_STATUS.has(session.state.status));
+      checkOpen(session);
+      session.hadProcesses = true;
+      await link.call(record.id, "start", { tenantId, process, entry, workspace, provisions, ...size });
+    } catch (error) {
+      throw error instanceof AgentError && error.isSafe ? new GatewayError("AGENT_UNAVAILABLE", error.failure.message) : error;
+    } finally {
+      this.#starting.delete(process.id);
+    }
+    const data = { processId: process.id };
+    const draft = { type: "session.process_started", subject: `sessions/${record.id}`, data, before: null, after: data } as const;
+    try {
+      checkOpen(session);
+      await storage.transact({ kind: "registry", tenantId }, [eventEntry(origin, draft), ...(also?.() ?? [])]);
+    } catch (error) {
+      // No terminal may stay open without its entry, or in a session that was closed during the start.
+      const removing = hosts.processesOf(record.id)?.call(record.id, "remove", process.id);
+      await removing?.catch(() => undefined);
+      throw error;
+    }
+  }
+
+  #entryOf(agentType: string): ProcessOrder["entry"] {
+    const { catalogue, sandboxPolicy, isDevelopment } = this.#options;
+    const { entry } = catalogue.driven(agentType);
+    if (entry === undefined) throw new GatewayError("INVALID_STATE", "The session's agent is no longer in the agent catalogue.");
+    if (entry.runtime === "podium") throw new GatewayError("INVALID_STATE", "The session's agent runs on Podium, which has no terminals.");
+    if (isDevelopment || sandboxPolicy.isolationOf(agentType) !== undefined || catalogue.runsCommands(agentType)) return entry;
+    throw new GatewayError("FORBIDDEN", "A terminal needs a sandbox, or an agent that runs commands on the gateway's machine.");
+  }
+
+  #checkLimit(tenantId: string): void {
+    const hosted = this.#options.hosts.processes.flatMap((session) => (session.tenantId === tenantId ? session.items : []));
+    const running = hosted.filter(({ id, exitCode }) => exitCode === undefined && !this.#starting.has(id));
+    const starting = [...this.#starting.values()].filter((id) => id === tenantId);
+    if (running.length + starting.length < LIMITS.tenantProcesses) return;
+    throw new GatewayError("INVALID_STATE", `The tenant has the maximum of ${LIMITS.tenantProcesses} terminals. Close one first.`);
+  }
+
+  async #provide(tenantId: string, session: SessionRuntime, workspace: string): Promise<AgentProvisions> {
+    const { provisions, storage } = this.#options;
+    await mkdir(storage.layout.workspace(session.record.id), { recursive: true });
+    const signal = AbortSignal.timeout(CLONE_MS);
+    const filesPlaced = (folder: string) => session.filesPlaced(folder);
+    const starting = { tenantId, session: session.record, workspace, filesPlaced, signal, isTerminal: true };
+    const { home, ...provided } = await provisions.collect(starting).catch((error: unknown) => {
+      if (signal.aborted) throw new GatewayError("INVALID_STATE", "The repository is still being cloned. Try again when it is ready.");
+      throw error instanceof AgentError ? new GatewayError("AGENT_UNAVAILABLE", error.failure.message) : error;
+    });
+    // Without the sign-ins of the agent.
+    return { ...provided, home: home && { path: home.path, mounts: home.mounts } };
+  }
+}
+
+function checkOpen({ record, deletion, state: { closing } }: SessionRuntime): void {
+  if (deletion !== null || closing === "deleted") throw sessionNotFound(record.id);
+  if (record.archived || closing === "archived") throw new GatewayError("SESSION_ARCHIVED", "The session is archived. Unarchive it first.");
+  if (closing !== null) throw new GatewayError("INVALID_STATE", "The session is being rewound or closed. Try again.");
+}

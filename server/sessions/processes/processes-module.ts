@@ -1,0 +1,58 @@
+import type { Module, ModuleContext } from "../../core/modules/module.ts";
+import type { Member } from "../../core/request/membership.ts";
+import type { SessionParts } from "../session-parts.ts";
+import { startInBackground } from "./background-commands.ts";
+import { ProcessReaper } from "./process-reaper.ts";
+import { ProcessStarter } from "./process-starter.ts";
+import { SessionProcessesOperations } from "./processes-operations.ts";
+import { ProcessesService } from "./processes-service.ts";
+
+/** Time between two runs of the reaper, in ms. */
+const REAP_MS = 2_000;
+
+interface ProcessesModuleOptions {
+  readonly parts: SessionParts;
+  readonly people: { memberOf(tenantId: string, userId: string): Promise<Member | null> };
+}
+
+/** Serves the terminals of sessions. */
+export function processesModule({ storage, config, gate, log, now }: ModuleContext, { parts, people }: ProcessesModuleOptions) {
+  const { hosts, directory, broadcaster } = parts;
+  const service = new ProcessesService(hosts, broadcaster);
+  const starter = new ProcessStarter({ ...parts, storage, isDevelopment: config.devMode });
+  const reaper = new ProcessReaper({
+    hosts,
+    async isInUse({ tenantId, sessionId }, since) {
+      if (service.isWatched(sessionId)) return true;
+      const session = await directory.loaded(tenantId, sessionId);
+      return session !== undefined && (session.state.active !== null || session.record.updatedAt > since);
+    },
+    isPermitted: async (tenantId, userId) =>
+      gate.isActive(tenantId) && (await people.memberOf(tenantId, userId))?.may("session:write") === true,
+    now,
+    warn: (sessionId, error) => log.warn({ sessionId, error }, "checking the processes of a session failed"),
+  });
+  hosts.onProcesses((message) => service.receive(message));
+  directory.onBackgroundCommand((...command) => startInBackground({ hosts, starter, service, now }, ...command));
+  // The agent hosts are disconnected before a cluster releases the sessions that the next gateway does not need.
+  const leftAtStop = new Set<string>();
+  directory.keepWhile((sessionId) => hosts.processesOf(sessionId) !== undefined || leftAtStop.has(sessionId));
+  let timer: NodeJS.Timeout | undefined;
+  let isStopped = false;
+  const schedule = () => {
+    if (!isStopped) timer = setTimeout(() => reaper.run().then(schedule), REAP_MS).unref();
+  };
+  return {
+    operations: { sessionProcesses: new SessionProcessesOperations({ storage, hosts, starter, service, now }) },
+    messages: { processes: service },
+    start: async () => schedule(),
+    async stop() {
+      isStopped = true;
+      clearTimeout(timer);
+      for (const { sessionId } of hosts.processes) leftAtStop.add(sessionId);
+    },
+    async stopTenant(tenantId) {
+      await Promise.all(hosts.processes.filter((one) => one.tenantId === tenantId).map(({ sessionId }) => hosts.endProcesses(sessionId)));
+    },
+  } satisfies Module;
+}

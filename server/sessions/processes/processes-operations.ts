@@ -1,0 +1,58 @@
+import type * as rest from "../../../generated/gateway/operations.ts";
+import type { SessionProcess } from "../../../generated/gateway/types.ts";
+import { eventEntry } from "../../core/storage/journal-entry.ts";
+import type { Storage } from "../../core/storage/storage.ts";
+import { omitUndefined } from "../../core/util/omit-undefined.ts";
+import type { AgentHosts } from "../hosting/agent-hosts.ts";
+import type { SessionCall } from "../session-call.ts";
+import type { ProcessStarter } from "./process-starter.ts";
+import type { ProcessesService } from "./processes-service.ts";
+
+export interface SessionProcessesOptions {
+  readonly storage: Storage;
+  readonly hosts: Pick<AgentHosts, "processesOf">;
+  readonly starter: ProcessStarter;
+  readonly service: ProcessesService;
+  readonly now: () => number;
+}
+
+/** REST operations of `/api/v1/sessions/{sessionId}/processes`. */
+export class SessionProcessesOperations implements rest.SessionProcessesOperations<SessionCall> {
+  readonly #options: SessionProcessesOptions;
+
+  constructor(options: SessionProcessesOptions) {
+    this.#options = options;
+  }
+
+  async list({ sessionId }: rest.SessionProcessesListInput, _call: SessionCall) {
+    const items = this.#options.hosts.processesOf(sessionId)?.sessions.get(sessionId)?.items ?? [];
+    return { status: 200, body: { items } } as const;
+  }
+
+  async create({ body: { command, columns, rows } }: rest.SessionProcessesCreateInput, call: SessionCall) {
+    const { starter, now } = this.#options;
+    const { session, origin, membership } = call;
+    const process: SessionProcess = {
+      id: await call.resourceId(),
+      ...omitUndefined({ command }),
+      createdBy: membership.userId,
+      createdAt: now(),
+    };
+    const answer = { status: 201, body: process } as const;
+    await starter.start(
+      process,
+      { columns, rows },
+      { session, origin, admit: () => session.scope.admit(call), also: () => call.keepAnswer(answer) },
+    );
+    return answer;
+  }
+
+  async delete({ sessionId, processId }: rest.SessionProcessesDeleteInput, call: SessionCall) {
+    const { storage, service } = this.#options;
+    await (await service.admit(processId, call)).call(sessionId, "remove", processId);
+    const data = { processId };
+    const draft = { type: "session.process_removed", subject: `sessions/${sessionId}`, data, before: data, after: null } as const;
+    await storage.transact({ kind: "registry", tenantId: call.membership.tenantId }, [eventEntry(call.origin, draft)]);
+    return { status: 204 } as const;
+  }
+}

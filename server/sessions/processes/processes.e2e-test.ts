@@ -1,0 +1,90 @@
+import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
+import { untilAll } from "../../cluster/testing/process-states.ts";
+import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { TestClient } from "../../test/fixtures/test-client.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { TestTerminal } from "./testing/test-terminal.ts";
+
+test("a terminal works like one, outlives its gateway, and ends with a rewind", async () => {
+  const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder(), env: { SANDBOX: "off", OWN_SECRET: "of-the-gateway" } });
+  const first = await TestClient.connect(gateway.url);
+  const sessionId = await first.createSession();
+  await first.join(sessionId);
+  const { turnId } = await first.runTurn(sessionId, "Hello");
+  const other = await TestTerminal.open(gateway.url, first, sessionId, { command: "seq 20000; exit 3" });
+  const shell = await TestTerminal.open(gateway.url, first, sessionId);
+  expect(await shell.run("env")).not.toContain("of-the-gateway");
+  expect(await shell.run("ls -l /proc/$$/fd")).not.toMatch(/ptmx|socket/);
+  await first.request({ type: "resize_process", ...shell.target, columns: 111, rows: 33 }, "ack");
+  expect(await shell.run("stty size")).toBe("33 111");
+
+  // More keys than other messages may be sent.
+  await Promise.all([..."#".repeat(2 * LIMITS.messagesPerWindow), "\r"].map((key) => shell.type(key)));
+  await shell.type("yes\r");
+  await expect.poll(() => shell.text.length).toBeGreaterThan(200_000);
+  await shell.type("\x03");
+  await expect.poll(() => shell.text.slice(-20)).toMatch(/[$#] $/);
+
+  // The terminal holds 4 KiB, and the program reads only later.
+  await shell.type("stty raw -echo; echo RE''ADY; sleep 0.1; head -c 60000 | wc -c; stty sane; echo DO''NE\r");
+  await expect.poll(() => shell.text).toContain("READY");
+  await shell.type("é".repeat(30_000));
+  await expect.poll(() => shell.text.slice(-40)).toMatch(/60000\s+DONE/);
+  const pid = Number(await shell.run("printf '\\033[?1006h'; echo $$").then((text) => text.replace(/^.*h/, "")));
+  await first.next("processes.updated", ({ processes }) => processes[0]?.exitCode === 3);
+  expect(other.text).toContain("19999\r\n20000");
+
+  await gateway.kill();
+  await gateway.restart();
+  const second = await TestClient.connect(gateway.url);
+  expect(await second.refusal({ type: "attach_process", ...shell.target })).toBe("INVALID_STATE");
+  await second.join(sessionId, { afterSeq: 0 });
+  expect(JSON.stringify(second.eventsOf(sessionId))).not.toContain("process");
+  const again = await new TestTerminal(second, shell.target).attach();
+  for (const text of ["DONE", "\x1b[?1006h"]) expect(again.text).toContain(text);
+  expect(await again.run("echo $$")).toBe(String(pid));
+  expect((await new TestTerminal(second, other.target).attach()).text).toContain("19999\r\n20000");
+  expect(await second.refusal({ type: "write_process", ...other.target, data: "a" })).toBe("INVALID_STATE");
+
+  await second.request({ type: "rewind_session", sessionId, turnId }, "ack");
+  await second.next("processes.updated", ({ processes }) => processes.length === 0);
+  await untilAll([pid], "ended");
+  await gateway.end("SIGTERM");
+});
+
+test("a terminal needs the permission at all times, and ends with it, with the session and when nobody uses it", async () => {
+  let skipped = 0;
+  const gateway = await startTestGateway({ withTokens: true, catalogue: new ScriptedAgents().catalogue, now: () => Date.now() + skipped });
+  const token = "acme~ada";
+  const ada = await gateway.connect(token);
+  await ada.request({ type: "manage_members", action: "add", userId: "bob", role: "member" }, "member_list");
+  const bob = await gateway.connect("acme~bob");
+  const [shared, unused] = [await ada.createSession("scripted"), await ada.createSession("scripted")];
+  const start = (sessionId: string) =>
+    gateway.request("POST", `/api/v1/sessions/${sessionId}/processes`, { token, body: { command: "cat" } });
+  const untilLeft = (sessionId: string, count: number) =>
+    ada.next("processes.updated", (event) => event.sessionId === sessionId && event.processes.length === count);
+  expect((await start(await ada.createSession("echo"))).status).toBe(403);
+  await Promise.all([ada.join(shared), ada.join(unused), bob.join(shared)]);
+  await start(unused);
+  await TestTerminal.open(gateway.url, bob, shared, { token: "acme~bob" });
+  await untilLeft(shared, 1);
+  const own = await TestTerminal.open(gateway.url, ada, shared, { token });
+  const watched = await new TestTerminal(bob, own.target).attach();
+
+  await ada.request({ type: "manage_members", action: "set_role", userId: "bob", role: "viewer" }, "member_list");
+  await own.run("echo private");
+  expect(await bob.refusal({ type: "write_process", ...own.target, data: "a" })).toBe("FORBIDDEN");
+  expect(watched.text).not.toContain("private");
+  expect(await untilLeft(shared, 1)).toMatchObject({ processes: [{ createdBy: "ada" }] });
+
+  skipped = LIMITS.processIdle;
+  await untilLeft(unused, 0);
+  const pid = Number(await own.run("trap '' HUP; echo $$"));
+  await ada.request({ type: "archive_session", sessionId: shared }, "session_archived");
+  await untilAll([pid], "ended");
+  expect(await (await start(shared)).json()).toMatchObject({ code: "SESSION_ARCHIVED" });
+});

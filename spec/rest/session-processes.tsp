@@ -1,0 +1,87 @@
+using TypeSpec.Http;
+using TypeSpec.OpenAPI;
+using Protocol;
+
+namespace Diminuendo;
+
+/** The processes of a session. */
+model SessionProcessList {
+  /** At most `sessionProcesses` processes, oldest first. */
+  items: SessionProcess[];
+}
+
+/** Request body for starting a process. */
+model NewSessionProcess {
+  /** Command for the shell, on one line. By default the shell is interactive. */
+  @minLength(1)
+  @maxLength(10000)
+  @pattern("^[^\\x00\\n]*$")
+  command?: string;
+
+  columns?: TerminalColumns = 80;
+  rows?: TerminalRows = 24;
+}
+
+/** Entries about the processes of sessions. Their subject is `sessions/{sessionId}`. They contain no command, input or output. */
+@journalEntries
+model SessionProcessEntries {
+  /** A user opened a terminal, or the agent started a command in the background. */
+  `session.process_started`: {
+    processId: ProcessId;
+  };
+
+  /** A user closed a terminal. */
+  `session.process_removed`: {
+    processId: ProcessId;
+  };
+}
+
+/** Processes of sessions. */
+@requirements("rest-v2")
+enum SessionProcessRules {
+  /** A process is listed from its start until it is deleted. Deleting it again fails with `NOT_FOUND`. */
+  `REST-PROCESS-1`,
+}
+
+@route("/api/v1/sessions/{sessionId}/processes")
+@tag("Sessions")
+interface SessionProcesses {
+  /** Lists the processes of a session, including those that have exited. */
+  @get
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND)
+  list(@path sessionId: SessionId): SessionProcessList | Problem;
+
+  /**
+   * Starts a shell or a command on a terminal, in the workspace and the sandbox of the session. Use `attach_process` on `/ws` to see it.
+   * It outlives the agent and a restart of the gateway. It ends when the session is rewound, archived or deleted, when its user loses the
+   * permission, and after `processIdle`. Without a sandbox, fails with `FORBIDDEN` unless the gateway is in development mode or the session's
+   * agent runs commands. Fails with `INVALID_STATE` beyond `sessionProcesses` or `tenantProcesses`.
+   */
+  @post
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON,
+    ErrorCode.MESSAGE_TOO_LARGE,
+    ErrorCode.CONFLICT,
+    ErrorCode.SESSION_NOT_FOUND,
+    ErrorCode.SESSION_ARCHIVED,
+    ErrorCode.INVALID_STATE,
+    ErrorCode.AGENT_UNAVAILABLE
+  )
+  create(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewSessionProcess): {
+    @statusCode _: 201;
+
+    @body body: SessionProcess;
+  } | Problem;
+
+  /** Ends a process as if its terminal were closed, and removes it from the list. */
+  @delete
+  @route("/{processId}")
+  @permission(Permission.sessionWrite)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.AGENT_UNAVAILABLE)
+  delete(@path sessionId: SessionId, @path processId: ProcessId): Deleted | Problem;
+}
