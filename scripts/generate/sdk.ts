@@ -19,6 +19,7 @@ const CLIENT_LIMITS = [
   "triggersPerWindow",
   "processInputsPerWindow",
   "messageWindow",
+  "listedFiles",
   "heartbeatInterval",
   "acpFrameBytes",
 ];

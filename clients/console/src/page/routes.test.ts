@@ -24,7 +24,7 @@ test.each([
   [`automation-runs/${ID}/edit`, { page: "unknown" }],
   ["join", { page: "home" }],
   ["s", { page: "unknown" }],
-  [`s/${ID}/files`, { page: "unknown" }],
+  [`s/${ID}/files`, { page: "file", sessionId: ID }],
   [`s/${ID}/files/%E0%A4%A`, { page: "unknown" }],
   [`s/${ID}/elsewhere`, { page: "unknown" }],
   ["settings/more", { page: "unknown" }],
