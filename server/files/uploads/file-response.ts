@@ -1,17 +1,11 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { UploadedFile } from "../../../generated/gateway/types.ts";
+import { contentDisposition } from "../../core/request/file-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { SAFE_FILE_HEADERS } from "../../core/security/file-headers.ts";
 import { rangeOf } from "./byte-range.ts";
-import { contentDisposition } from "./file-name.ts";
 import { isShown } from "./media-type.ts";
 import type { ByteRange } from "./objects/object-store.ts";
-
-/** Prevents that a browser runs anything in a file, takes it for a page of the gateway, or passes a signed link on. */
-export const SAFE_HEADERS = {
-  "content-security-policy": "default-src 'none'; frame-ancestors 'none'; sandbox",
-  "x-content-type-options": "nosniff",
-  "referrer-policy": "no-referrer",
-} as const;
 
 /**
  * Returns the response with the content of a file, or the requested part.
@@ -28,7 +22,7 @@ export async function fileResponse(
   const part = rangeOf(ifRange === undefined || ifRange.trim() === etag ? range : undefined, size);
   if (part === "none") throw new GatewayError("RANGE_NOT_SATISFIABLE", `The file has only ${size} bytes.`, { size });
   const headers = {
-    ...SAFE_HEADERS,
+    ...SAFE_FILE_HEADERS,
     etag,
     "content-disposition": contentDisposition(isShown(contentType) ? "inline" : "attachment", name),
     "accept-ranges": "bytes",

@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ReceivedFile } from "../../../generated/runtime/operation-types.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
+import { cleanFileName, fileNameOf, isWithoutFile } from "../../core/request/file-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/layout.ts";
 import { withIdleTimeout } from "../../core/util/idle-timeout.ts";
 import { ContentSummary } from "./content-summary.ts";
-import { cleanFileName, fileNameOf, isWithoutFile } from "./file-name.ts";
 import { boundaryOf, type Part, readParts } from "./multipart-reader.ts";
 
 /** Longest time without new data before an upload is given up, in ms. */

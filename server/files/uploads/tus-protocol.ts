@@ -2,8 +2,8 @@ import { isUtf8 } from "node:buffer";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { PATHS } from "../../../generated/gateway/paths.ts";
+import { cleanFileName } from "../../core/request/file-name.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
-import { cleanFileName } from "./file-name.ts";
 
 const VERSION = "1.0.0";
 const BYTES_TYPE = "application/offset+octet-stream";

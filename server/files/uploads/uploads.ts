@@ -5,13 +5,13 @@ import { isConditionFailure, toStorageError } from "../../../packages/event-log/
 import type { BucketConfig } from "../../core/config/objects.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { TenantGate } from "../../core/platform/tenant-gate.ts";
+import { cleanFileName } from "../../core/request/file-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Origin } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import { type ContentFacts, ContentSummary } from "./content-summary.ts";
-import { cleanFileName } from "./file-name.ts";
 import { type FileReader, PRIVACY, type Privacy } from "./file-privacy.ts";
 import * as rows from "./file-rows.ts";
 import type { ByteRange } from "./objects/object-store.ts";

@@ -4,9 +4,9 @@ import type { FileEntry } from "../../../generated/gateway/types.ts";
 import type { Call } from "../../core/request/call.ts";
 import { decodeCursor, encodeCursor } from "../../core/request/cursor.ts";
 import { etagOf } from "../../core/request/etag.ts";
+import { cleanFileName, contentDisposition } from "../../core/request/file-name.ts";
 import { paginate } from "../../core/request/paging.ts";
-import { cleanFileName, contentDisposition } from "../uploads/file-name.ts";
-import { SAFE_HEADERS } from "../uploads/file-response.ts";
+import { SAFE_FILE_HEADERS } from "../../core/security/file-headers.ts";
 import type { FilesService } from "./files-service.ts";
 
 /** REST operations of `/api/v1/sessions/{sessionId}/files`. They use the same service as `/ws`. */
@@ -37,7 +37,7 @@ export class SessionFilesOperations<Caller extends Call> implements rest.Session
   async download({ path }: rest.SessionFilesDownloadInput, call: Call) {
     const { version, size, bytes } = await this.#files.download(call.session, path, call.http.closed);
     const headers = {
-      ...SAFE_HEADERS,
+      ...SAFE_FILE_HEADERS,
       etag: etagOf(version),
       "cache-control": "no-store, no-transform",
       "content-disposition": contentDisposition("attachment", cleanFileName(path)),

@@ -42,7 +42,8 @@ test("every link of every page leads to a file and a heading", async () => {
   expect(pages.size).toBeGreaterThan(20);
   const broken: string[] = [];
   for (const [page, text] of pages) {
-    for (const [, link = ""] of text.matchAll(/\]\(([^)\s]+)\)/g)) {
+    // A link in a code span is an example.
+    for (const [, link = ""] of text.replaceAll(/`!?\[[^`\n]*\)`/g, "").matchAll(/\]\(([^)\s]+)\)/g)) {
       if (!/^https?:/.test(link) && !(await isValid(link, page))) broken.push(`${page}: ${link}`);
     }
   }

@@ -17,7 +17,7 @@ interface Answer {
 const NO_ANSWER: Answer = { search: "", ids: new Set(), problem: null };
 
 export interface FoundSessions {
-  /** Those that wait first, then those at work, the most recently changed ones, and archived ones. */
+  /** Waiting sessions first, then working ones, the most recently changed ones, and archived ones. */
   readonly found: readonly SessionActivity[];
   /** Whether the gateway has not answered yet. */
   readonly isSearching: boolean;
