@@ -9,7 +9,7 @@ import { type FileVersion, loadVersion } from "../gateway/file-versions.ts";
 import { openSession } from "../gateway/open-session.ts";
 import { rewinding } from "../gateway/rewinding.ts";
 import { open } from "../page/router.ts";
-import type { TabProps } from "../pane/tabs.tsx";
+import type { TabProps } from "../page/tab-props.ts";
 import { ChangesFrame } from "../review/changes-frame.tsx";
 import { OtherComments } from "../review/comment-card.tsx";
 import { linesOf } from "../review/diff-lines.ts";

@@ -4,16 +4,17 @@ import { useEffect, useState } from "preact/hooks";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { draftOf } from "../page/drafts.ts";
-import { pendingComments } from "../page/line-comments.ts";
+import { dockHeight, isWide } from "../page/layout.ts";
 import { open } from "../page/router.ts";
 import { stored } from "../page/stored.ts";
+import type { PaneRoute } from "../page/tab-props.ts";
+import { pendingComments } from "../review/line-comments.ts";
 import { paneText as text } from "../texts/pane.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Drawing } from "../ui/icon.tsx";
 import { Link } from "../ui/link.tsx";
-import { dockHeight, isWide } from "./layout.ts";
 import { Splitter } from "./splitter.tsx";
-import { type PaneRoute, type PaneTab, TABS } from "./tabs.tsx";
+import { type PaneTab, TABS } from "./tabs.tsx";
 import type { PaneState } from "./use-pane.ts";
 
 interface PaneProps {

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import type { SessionView } from "#sdk/view";
-import { Plan } from "../conversation/plan.tsx";
 import { paneText as text } from "../texts/pane.ts";
+import { Plan } from "./plan.tsx";
 
 /** Plan, size of the context and usage of a session. */
 export function PlanTab({ view }: { view: SessionView }): JSX.Element {

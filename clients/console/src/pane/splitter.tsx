@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import type { Share } from "./layout.ts";
+import type { Share } from "../page/layout.ts";
 
 /** Change by an arrow key, in percent. */
 const STEP = 2;

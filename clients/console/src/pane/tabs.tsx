@@ -5,24 +5,11 @@ import ListChecks from "lucide/dist/esm/icons/list-checks.mjs";
 import SquareTerminal from "lucide/dist/esm/icons/square-terminal.mjs";
 import type { FunctionComponent } from "preact";
 import type { Session } from "#sdk";
-import type { SessionView } from "#sdk/view";
-import type { Route } from "../page/routes.ts";
+import type { PaneRoute, TabProps } from "../page/tab-props.ts";
 import { mayChange } from "../review/session-access.ts";
 import { paneText as text } from "../texts/pane.ts";
 import { later } from "../ui/later.tsx";
 import { PlanTab } from "./plan-tab.tsx";
-
-/** A route that opens the pane. */
-export type PaneRoute = Exclude<Extract<Route, { sessionId: string }>, { page: "conversation" }>;
-
-export interface TabProps {
-  readonly session: Session;
-  readonly view: SessionView;
-  /** The route that opened the tab last. */
-  readonly route: PaneRoute;
-  /** False while the pane is closed. The tab stays mounted then, as it does behind other tabs. */
-  readonly isPaneOpen: boolean;
-}
 
 export interface PaneTab {
   readonly page: PaneRoute["page"];

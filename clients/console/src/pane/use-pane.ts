@@ -1,9 +1,9 @@
 import { useRef } from "preact/hooks";
+import { isWide } from "../page/layout.ts";
 import { prefer, preferences } from "../page/preferences.ts";
 import { open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
-import { isWide } from "./layout.ts";
-import type { PaneRoute } from "./tabs.tsx";
+import type { PaneRoute } from "../page/tab-props.ts";
 
 export interface PaneState {
   readonly isOpen: boolean;

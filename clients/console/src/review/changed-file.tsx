@@ -1,7 +1,6 @@
 import { useMemo, useRef, useState } from "preact/hooks";
 import type { ChangedFile } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { shownComments } from "../page/line-comments.ts";
 import { reviewText as text } from "../texts/review.ts";
 import { Failure } from "../ui/failure.tsx";
 import { memo } from "../ui/memo.ts";
@@ -11,6 +10,7 @@ import { linesOf } from "./diff-lines.ts";
 import { remarksOn } from "./file-remarks.ts";
 import { FileSection } from "./file-section.tsx";
 import { diffOfHunks } from "./hunk-parts.ts";
+import { shownComments } from "./line-comments.ts";
 import { useIsInSight } from "./use-in-sight.ts";
 
 /** Maximum number of lines of a placeholder. */

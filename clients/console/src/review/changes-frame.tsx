@@ -1,7 +1,7 @@
 import { computed } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
+import { isPhone } from "../page/layout.ts";
 import { prefer, preferences } from "../page/preferences.ts";
-import { isPhone } from "../pane/layout.ts";
 import { diffText as text } from "../texts/diff.ts";
 import { Switch } from "../ui/switch.tsx";
 

@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { visibleText } from "../content/visible-text.tsx";
-import type { LineComment } from "../page/comment-prompt.ts";
-import { editedComment, removeComment, shownComments, writeComment } from "../page/line-comments.ts";
 import { diffText as text } from "../texts/diff.ts";
+import type { LineComment } from "./comment-prompt.ts";
+import { editedComment, removeComment, shownComments, writeComment } from "./line-comments.ts";
 
 interface CommentCardProps {
   readonly sessionId: string;

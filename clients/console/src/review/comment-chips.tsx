@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
-import { editedComment, pendingComments, removeComment } from "../page/line-comments.ts";
 import { open, route } from "../page/router.ts";
 import { paneText as text } from "../texts/pane.ts";
 import { Icon } from "../ui/icon.tsx";
+import { editedComment, pendingComments, removeComment } from "./line-comments.ts";
 
 /** The comments that go with the next prompt. Each opens its line in the tab Changes. */
 export function CommentChips({ sessionId }: { sessionId: string }): JSX.Element | null {

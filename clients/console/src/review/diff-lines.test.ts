@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { diffOf } from "../content/diff-parts.ts";
 import { highlight } from "../content/highlight.ts";
-import { promptWith } from "../page/comment-prompt.ts";
+import { promptWith } from "./comment-prompt.ts";
 import { anchorOf, type DiffLine, fingerprintOf, lineOf, linesOf, rowsOf } from "./diff-lines.ts";
 import { diffOfHunks } from "./hunk-parts.ts";
 import { tokensByLine, tokensIn } from "./line-tokens.ts";

@@ -1,5 +1,5 @@
 import type { Diff } from "../content/diff-parts.ts";
-import { type LineAnchor, quoteOf } from "../page/comment-prompt.ts";
+import { type LineAnchor, quoteOf } from "./comment-prompt.ts";
 import { pairLines } from "./word-marks.ts";
 
 /** A line of a file's diff. */

@@ -1,10 +1,10 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useCallback, useMemo, useRef, useState } from "preact/hooks";
-import type { LineComment } from "../page/comment-prompt.ts";
-import { beginComment, editedComment, pendingComments } from "../page/line-comments.ts";
 import { DetachedComments } from "./comment-card.tsx";
+import type { LineComment } from "./comment-prompt.ts";
 import { anchorOf, type DiffLine, type DiffRow, lineOf, rowsOf } from "./diff-lines.ts";
 import { GapRow, Row } from "./diff-row.tsx";
+import { beginComment, editedComment, pendingComments } from "./line-comments.ts";
 import { useColours } from "./use-colours.ts";
 import { useIsInSight } from "./use-in-sight.ts";
 

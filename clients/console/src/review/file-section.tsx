@@ -4,7 +4,6 @@ import { useMemo, useState } from "preact/hooks";
 import { Counts } from "../content/counts.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
-import { editedComment, shownComments } from "../page/line-comments.ts";
 import { attempt } from "../page/problems.ts";
 import { stored } from "../page/stored.ts";
 import { diffText as text } from "../texts/diff.ts";
@@ -14,6 +13,7 @@ import { isSplit } from "./changes-frame.tsx";
 import { DetachedComments } from "./comment-card.tsx";
 import { type DiffLine, fingerprintOf } from "./diff-lines.ts";
 import { DiffView } from "./diff-view.tsx";
+import { editedComment, shownComments } from "./line-comments.ts";
 
 interface FileSectionProps {
   readonly sessionId: string;

@@ -6,7 +6,7 @@ import { Counts } from "../content/counts.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { rewinding } from "../gateway/rewinding.ts";
 import { open } from "../page/router.ts";
-import type { TabProps } from "../pane/tabs.tsx";
+import type { TabProps } from "../page/tab-props.ts";
 import { reviewText as text } from "../texts/review.ts";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";

@@ -1,9 +1,9 @@
 import { signal } from "@preact/signals";
 import { identity } from "../gateway/client.ts";
+import { showProblem } from "../page/problems.ts";
+import { type Stored, stored } from "../page/stored.ts";
 import { paneText as text } from "../texts/pane.ts";
 import { type LineAnchor, type LineComment, promptWith } from "./comment-prompt.ts";
-import { showProblem } from "./problems.ts";
-import { type Stored, stored } from "./stored.ts";
 
 /* The comments on lines that wait for the next prompt of a session. Each key press is stored, so there is no unsaved state. */
 

@@ -1,5 +1,5 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { type Stored, stored } from "../page/stored.ts";
+import { type Stored, stored } from "./stored.ts";
 
 function matching(query: string): ReadonlySignal<boolean> {
   const media = matchMedia(query);
