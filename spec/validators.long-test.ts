@@ -14,6 +14,8 @@ const WIRE = everywhere(({ wire }) => wire);
 
 /** Every default of the contract: type, field, value. */
 const GATEWAY_DEFAULTS: [string, string, unknown][] = [
+  ["NewSessionProcess", "columns", 80],
+  ["NewSessionProcess", "rows", 24],
   ["ListSessions", "includeArchived", false],
   ["ListSessions", "limit", 100],
   ["CreateSession", "name", "New session"],

@@ -19,7 +19,6 @@ const CLIENT_LIMITS = [
   "triggersPerWindow",
   "processInputsPerWindow",
   "messageWindow",
-  "listedFiles",
   "heartbeatInterval",
   "acpFrameBytes",
 ];

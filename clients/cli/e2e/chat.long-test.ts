@@ -152,7 +152,7 @@ test("a turn of the coding agent is shown whole, its permission and its question
   expect(during).toBe(await transcript(gateway, sessionId));
   expect(after).toContain('hello.mjs  version 2\n// Written by the demo coding agent.\nconst name = "Ada";');
   expect(after).toContain("> write something\n");
-  expect(after).toContain(`* ${sessionId}`);
+  expect(after).toContain(`* ${sessionId.slice(0, 8)}  `);
   expect(client.output).not.toContain("\u001b");
 });
 

@@ -40,6 +40,8 @@ export async function waitUntilRead(page: Page): Promise<void> {
 
 /** Expects that nothing is wider than the screen. */
 export async function expectNoOverflow(page: Page): Promise<void> {
+  // Media queries report a new size of the window only with the next frame, and the page is drawn again after that.
+  await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
   const width = await page.evaluate(() => document.documentElement.scrollWidth);
   expect(width, page.url()).toBeLessThanOrEqual(page.viewportSize()?.width ?? 0);
 }

@@ -37,7 +37,7 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   await page.locator(".process summary").click();
   await page.locator(".process pre", { hasText: "installed 3 packages" }).waitFor();
 
-  await page.getByRole("link", { name: /^Changes/ }).click();
+  await page.getByRole("link", { name: /^Changes \d/ }).click();
   await page.locator(".diff-cell.added", { hasText: "price * 2" }).waitFor();
   const review = await page.locator(".changes").innerText();
   for (const fact of ["5 changed files", "notes.md", "file → executable", "renamed from old name.md", "git hook"])

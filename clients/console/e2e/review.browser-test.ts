@@ -29,7 +29,7 @@ test("a reviewer comments on a line, restores a version, and rewinds the last tu
   await newest.getByText("v3").waitFor();
   await page.locator(".source").getByText("Ada").waitFor();
 
-  await page.getByRole("link", { name: /^Changes/ }).click();
+  await page.getByRole("link", { name: /^Changes \d/ }).click();
   await page.getByRole("radio", { name: "Last turn" }).check();
   await page.getByRole("button", { name: "Rewind this turn" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Rewind" }).click();

@@ -1,6 +1,6 @@
 import { computed, signal } from "@preact/signals";
 import { type FileEntry, GatewayError } from "#sdk";
-import { LIMITS } from "#sdk/generated/limits";
+import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { rest } from "../gateway/rest.ts";
 import { foldersOf, rowsOf, sorted } from "./tree-rows.ts";
 

@@ -11,8 +11,6 @@ export const LIMITS = {
   processInputsPerWindow: 2000,
   /** Length of the sliding window for `messagesPerWindow` and `acpSessionCallsPerWindow`. In ms. */
   messageWindow: 10000,
-  /** Maximum number of entries in a `file_list`. In entries. */
-  listedFiles: 5000,
   /** Interval between heartbeats. In ms. */
   heartbeatInterval: 30000,
   /** Maximum size of a message on `/acp`. Leaves room for images in prompts. In bytes. */
