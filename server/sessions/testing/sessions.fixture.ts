@@ -21,7 +21,7 @@ export async function startTurn(tenant: TestTenant, fields: Record<string, unkno
   while (turn.input.text !== text) turn = await tenant.agents.next();
   tenant.agents.context?.settingsChanged(scriptedSettings());
   await client.next("settings.updated");
-  const workspace = join(tenant.gateway.dataDir, "sessions", sessionId, "workspace");
+  const workspace = tenant.gateway.workspaceOf(sessionId);
   const end = async () => {
     turn.complete();
     await client.turnEnd(turnId);

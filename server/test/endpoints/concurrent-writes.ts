@@ -55,5 +55,8 @@ export async function expectOneWinner(tenant: TestTenant, endpoint: Endpoint, ur
   const request = withHeaders(prepared, { "if-match": (await readResource(tenant, prepared)).etag });
   const answers = await Promise.all(Array.from({ length: CONCURRENT }, (_, index) => tenant.send(request, urls[index % urls.length])));
   const rejection = endpoint.method === "DELETE" ? /NOT_FOUND$/ : /^VERSION_CONFLICT$/;
-  expect(answers.map(outcomeOf).filter((outcome) => !rejection.test(outcome))).toEqual(["ok"]);
+  expect(
+    answers.map(outcomeOf).filter((outcome) => !rejection.test(outcome)),
+    endpoint.key,
+  ).toEqual(["ok"]);
 }
