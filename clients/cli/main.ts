@@ -76,13 +76,15 @@ function helpWithout(args: readonly string[]): ExitCode {
   const groups = args.map((_, index) => args.slice(0, index + 1).join(" "));
   const group = groups.findLast((words) => groupsOf(COMMANDS).includes(words)) ?? "";
   const unknown = args[group === "" ? 0 : group.split(" ").length] ?? "";
-  const help = (width: number | undefined) => (group === "" && !args.includes("--all") ? overview(width) : helpOfAll(group, width));
+  // Programs read the commands from a pipe, which therefore gets all of them.
+  const help = ({ isTTY, columns }: NodeJS.WriteStream) =>
+    isTTY && group === "" && !args.includes("--all") ? overview(columns) : helpOfAll(group, columns);
   if (HELP_WORDS.includes(unknown)) {
-    process.stdout.write(help(process.stdout.columns));
+    process.stdout.write(help(process.stdout));
     return EXIT.done;
   }
   const problem = `Unknown command: ${group === "" ? "" : `${group} `}${unknown}.\n${helpHint(group)}`;
-  process.stderr.write(unknown === "" ? help(process.stderr.columns) : problem);
+  process.stderr.write(unknown === "" ? help(process.stderr) : problem);
   return EXIT.usage;
 }
 
