@@ -10,6 +10,8 @@ const GATEWAY = process.env["DIMINUENDO_URL"] ?? "http://127.0.0.1:8080";
 export default defineConfig({
   root: import.meta.dirname,
   plugins: [commonDiagramsOnly, woff2Only],
+  // The order of the modules' paths affects the chunks. If `node_modules` is a link, its target must not change that order.
+  resolve: { preserveSymlinks: true },
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   // The gateway completes the addresses in the pages only, so scripts and style sheets name other files relative to themselves.
   experimental: { renderBuiltUrl: (_name, { hostType }) => ({ relative: hostType !== "html" }) },
