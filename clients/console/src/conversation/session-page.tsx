@@ -1,13 +1,14 @@
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { GatewayError, type Session, type TurnStarted } from "#sdk";
+import { GatewayError, type TurnStarted } from "#sdk";
 import type { SessionView, TurnView } from "#sdk/view";
 import { AgentControls } from "../composer/agent-controls.tsx";
 import { ArchivedNote } from "../composer/archived-note.tsx";
 import { Composer, type Message } from "../composer/composer.tsx";
 import { findInWorkspace } from "../composer/find-files.ts";
 import { changesOf } from "../files/changed-files.ts";
-import { client, identity, may } from "../gateway/client.ts";
+import { client, may } from "../gateway/client.ts";
+import { isForeign, mayChange } from "../gateway/may-change.ts";
 import { type OpenSession, openSession } from "../gateway/open-session.ts";
 import { connected } from "../gateway/patience.ts";
 import { rewinding } from "../gateway/rewinding.ts";
@@ -100,7 +101,7 @@ export function SessionPage({ route }: { route: SessionRoute }): JSX.Element {
 function Content({ route, opened, view }: { route: SessionRoute; opened: OpenSession; view: SessionView }): JSX.Element {
   const { sessionId, page } = route;
   const session = sessions.value?.get(sessionId)?.session;
-  const isChangeable = may("session:write") && session?.archived !== true && !isForeign(session);
+  const isChangeable = session !== undefined && mayChange(session);
   const repeat = isChangeable ? (start: TurnStarted) => void runAgain(opened, start) : undefined;
   const last = view.turns.at(-1);
   const isIdle = view.activeTurn === null && view.queue.length === 0;
@@ -160,11 +161,6 @@ function Replaced({ opened }: { opened: OpenSession }): JSX.Element {
       </button>
     </p>
   );
-}
-
-/** Whether a session is the personal one of somebody else. */
-function isForeign(session: Session | undefined): boolean {
-  return session?.isPersonal === true && session.createdBy !== identity.value?.userId;
 }
 
 interface DockProps {

@@ -1,6 +1,6 @@
 import { GatewayError } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { imageSource, imageTypeOf } from "../gateway/workspace-files.ts";
+import { imageSource, imageTypeOf, MAX_IMAGE_BYTES } from "../gateway/workspace-files.ts";
 import { decodeText, type TextFile } from "./text-file.ts";
 
 /** A file as far as it is shown. It is binary if it has neither text nor image. */
@@ -19,9 +19,8 @@ export interface PresentContent {
 /** The state of a path in the workspace. */
 export type Content = PresentContent | { readonly kind: "missing" | "folder" };
 
-/** Maximum sizes of the files that are loaded completely, in bytes. */
+/** Maximum size of a text that is loaded completely, in bytes. */
 const MAX_TEXT_BYTES = 2 * 2 ** 20;
-const MAX_IMAGE_BYTES = 20 * 2 ** 20;
 /** Size of the beginning that is shown of larger files, in bytes. */
 export const PART_BYTES = 256 * 1024;
 

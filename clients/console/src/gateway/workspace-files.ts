@@ -1,6 +1,9 @@
 import { saveFile } from "../page/save-file.ts";
 import { rest } from "./rest.ts";
 
+/** Maximum size of an image that is shown, in bytes. */
+export const MAX_IMAGE_BYTES = 20 * 2 ** 20;
+
 /** Types of the images that browsers show, by the ending of their file's name. */
 const IMAGE_TYPES: ReadonlyMap<string, string> = new Map([
   ["png", "image/png"],
@@ -26,6 +29,14 @@ export function imageTypeOf(path: string): string | null {
  */
 export async function readWorkspaceFile(sessionId: string, path: string): Promise<Blob> {
   return (await rest.sessionFiles.download({ sessionId, path })).body.blob();
+}
+
+/** Returns an address for an `<img>` of a workspace file; null if it is too large. Otherwise like `readWorkspaceFile`. */
+export async function readWorkspaceImage(sessionId: string, path: string, type: string): Promise<string | null> {
+  const { body: response } = await rest.sessionFiles.download({ sessionId, path });
+  if (Number(response.headers.get("content-length")) <= MAX_IMAGE_BYTES) return imageSource(await response.blob(), type);
+  await response.body?.cancel();
+  return null;
 }
 
 /** Saves a workspace file on the person's device. Otherwise like `readWorkspaceFile`. */

@@ -1,3 +1,4 @@
+import Maximize from "lucide/dist/esm/icons/maximize-2.mjs";
 import PanelBottom from "lucide/dist/esm/icons/panel-bottom.mjs";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
@@ -29,18 +30,24 @@ interface PaneProps {
 export function Pane({ session, view, pane: { isOpen, isCovering, visited }, changes }: PaneProps): JSX.Element {
   const { id: sessionId } = session;
   const tabs = TABS.filter(({ isOffered }) => isOffered?.(session) ?? true);
-  const dock = stored(`console.dock ${sessionId}`, (json) => json === true);
-  const dockable = isWide.value ? tabs.find(({ canDock }) => canDock) : undefined;
-  const docked = dock.current.value ? dockable : undefined;
+  const dock = stored(`console.dock ${sessionId}`, (json): readonly unknown[] => (Array.isArray(json) ? json : []));
+  const dockable = tabs.filter(({ canDock }) => canDock && isWide.value);
+  const docked = dockable.filter(({ page }) => dock.current.value.includes(page));
   const [mounted] = useState(() => new Set<PaneTab["page"]>(["changes"]));
-  const above = tabs.filter((tab) => tab !== docked);
+  const above = tabs.filter((tab) => !docked.includes(tab));
   const current = visited.findLast(({ page }) => above.some((tab) => tab.page === page))?.page ?? "changes";
-  mounted.add(current).add(docked?.page ?? current);
+  mounted.add(current);
+  for (const { page } of docked) mounted.add(page);
   const routeOf = ({ page }: PaneTab) => visited.find((route) => route.page === page) ?? ({ page, sessionId } as PaneRoute);
+  const move = (tab: PaneTab) => {
+    const others = dock.current.value.filter((page) => page !== tab.page);
+    dock.set(docked.includes(tab) ? others : [...others, tab.page]);
+    if (docked.includes(tab)) open(routeOf(tab));
+  };
   useReturnToDraft(sessionId, isCovering);
   return (
     <aside
-      class={`pane ${docked === undefined ? "" : "with-dock"}`}
+      class={`pane ${docked.length === 0 ? "" : "with-dock"}`}
       style={{ "--dock": `${dockHeight.current.value}%` }}
       aria-label={text.pane}
       hidden={!isOpen}
@@ -55,31 +62,34 @@ export function Pane({ session, view, pane: { isOpen, isCovering, visited }, cha
             </Link>
           ))}
         </nav>
-        {dockable !== undefined && (
-          <button
-            type="button"
-            class="icon-button"
-            aria-label={text.dockBelow(dockable.name)}
-            title={text.dockBelow(dockable.name)}
-            aria-pressed={docked !== undefined}
-            onClick={() => dock.set(docked === undefined)}
-          >
-            <Drawing node={PanelBottom} size={17} />
-          </button>
-        )}
       </div>
       {tabs
         .filter(({ page }) => mounted.has(page))
         .map((tab) => (
-          <div key={tab.page} class={`pane-tab ${tab === docked ? "docked" : ""}`} hidden={tab !== docked && tab.page !== current}>
+          <div
+            key={tab.page}
+            class={`pane-tab ${docked.includes(tab) ? "docked" : ""}`}
+            style={docked.length > 1 && docked.includes(tab) ? { gridColumn: `${docked.indexOf(tab) + 1} / span 1` } : {}}
+            hidden={!docked.includes(tab) && tab.page !== current}
+          >
+            {dockable.includes(tab) && <DockButton name={tab.name} isDocked={docked.includes(tab)} onClick={() => move(tab)} />}
             <ErrorBoundary instead={<p class="bad not-drawn">{text.notDrawn}</p>}>
               <tab.Content session={session} view={view} route={routeOf(tab)} isPaneOpen={isOpen} />
             </ErrorBoundary>
           </div>
         ))}
-      {docked !== undefined && <Splitter label={text.dockHeight(docked.name)} orientation="horizontal" share={dockHeight} />}
+      {docked.length > 0 && <Splitter label={text.dockHeight} orientation="horizontal" share={dockHeight} />}
       {isCovering && <WaitingComments sessionId={sessionId} />}
     </aside>
+  );
+}
+
+function DockButton({ name, isDocked, onClick }: { name: string; isDocked: boolean; onClick: () => void }): JSX.Element {
+  const label = isDocked ? text.undock(name) : text.dockBelow(name);
+  return (
+    <button type="button" class="icon-button dock-button" aria-label={label} title={label} onClick={onClick}>
+      <Drawing node={isDocked ? Maximize : PanelBottom} size={15} />
+    </button>
   );
 }
 

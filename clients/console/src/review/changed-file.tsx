@@ -1,11 +1,13 @@
 import { useMemo, useRef, useState } from "preact/hooks";
 import type { ChangedFile } from "#sdk";
 import { rest } from "../gateway/rest.ts";
-import { reviewText as text } from "../texts/review.ts";
+import { imageTypeOf } from "../gateway/workspace-files.ts";
+import { diffText as text } from "../texts/diff.ts";
 import { Failure } from "../ui/failure.tsx";
 import { memo } from "../ui/memo.ts";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
+import { ChangedImage } from "./changed-image.tsx";
 import { linesOf } from "./diff-lines.ts";
 import { remarksOn } from "./file-remarks.ts";
 import { FileSection } from "./file-section.tsx";
@@ -15,6 +17,8 @@ import { useIsInSight } from "./use-in-sight.ts";
 
 /** Maximum number of lines of a placeholder. */
 const PLACEHOLDER_LINES = 8;
+/** Maximum number of changed lines that are shown without asking. */
+const MAX_LINES = 20_000;
 
 interface ChangedFileProps {
   readonly sessionId: string;
@@ -30,18 +34,22 @@ export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange }: C
   const element = useRef<HTMLElement>(null);
   const isNeeded = useIsInSight(element) || shownComments(sessionId).some((comment) => comment.path === path);
   const trees = useRef<{ from: string; to: string } | null>(null);
-  if (isNeeded && !binary) trees.current = { from, to };
+  const [isAskedFor, setAskedFor] = useState(false);
+  const isHeldBack = additions + deletions > MAX_LINES && !isAskedFor;
+  if (isNeeded && !isHeldBack) trees.current = { from, to };
   const range = trees.current;
   const [attempt, setAttempt] = useState(0);
   const { value: diff, problem } = useLoaded(
     async () =>
-      range && (await rest.sessionChanges.diff({ sessionId, ...range, path, ...(oldPath === undefined ? {} : { oldPath }) })).body,
-    [range?.from, range?.to, attempt],
+      range === null || binary
+        ? null
+        : (await rest.sessionChanges.diff({ sessionId, ...range, path, ...(oldPath === undefined ? {} : { oldPath }) })).body,
+    [range?.from, range?.to, binary, attempt],
   );
   // Changes of other files leave its rows and colours as they are.
   const lines = useMemo(
-    () => (binary ? [] : diff && linesOf(diffOfHunks(diff.hunks, diff.hunks.length === 0 ? "" : (diff.newContent ?? "")))),
-    [binary, diff === null, diff?.oldContent, diff?.newContent],
+    () => (binary || isHeldBack ? [] : diff && linesOf(diffOfHunks(diff.hunks, diff.hunks.length === 0 ? "" : (diff.newContent ?? "")))),
+    [binary, isHeldBack, diff === null, diff?.oldContent, diff?.newContent],
   );
   const reason = diff?.tooLarge
     ? text.isTooLarge
@@ -50,21 +58,32 @@ export const ChangedFileCard = memo(({ sessionId, file, from, to, mayChange }: C
       : diff?.newContent
         ? text.sameContent
         : text.emptyFile;
+  const isFile = change !== "deleted" && (mode === "file" || mode === "executable");
+  const imageType = binary && isFile ? imageTypeOf(path) : null;
   return (
     <FileSection
       sessionId={sessionId}
       path={path}
       element={element}
       mayChange={mayChange}
-      isFile={change !== "deleted" && (mode === "file" || mode === "executable")}
+      isFile={isFile}
       added={additions}
       removed={deletions}
       remarks={remarksOn(file)}
       lines={lines}
-      version={binary || diff?.binary || diff?.tooLarge ? to : `${change} ${mode}`}
+      version={binary || isHeldBack || diff?.binary || diff?.tooLarge ? to : `${change} ${mode}`}
       warning={file.hook ? text.hookWarning : undefined}
     >
-      {lines !== null ? (
+      {isHeldBack ? (
+        <p class="soft padded long-diff">
+          {text.longDiff}
+          <button type="button" class="button small" onClick={() => setAskedFor(true)}>
+            {text.showLongDiff(additions + deletions)}
+          </button>
+        </p>
+      ) : imageType !== null && range !== null ? (
+        <ChangedImage sessionId={sessionId} path={path} type={imageType} tree={range.to} />
+      ) : lines !== null ? (
         <p class="soft padded">{reason}</p>
       ) : problem !== null ? (
         <Failure message={problem.message} onRetry={() => setAttempt(attempt + 1)} />

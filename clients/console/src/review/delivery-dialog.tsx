@@ -7,9 +7,9 @@ import { rest } from "../gateway/rest.ts";
 import { reviewText as text } from "../texts/review.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
+import { askAgent } from "./ask-agent.ts";
 import { switchCommand } from "./offered-ways.ts";
 import { useReplacement } from "./replacement.ts";
-import { askAgent } from "./session-access.ts";
 import { originOf } from "./session-origin.ts";
 import { withDetails } from "./with-details.ts";
 

@@ -1,8 +1,9 @@
 import type { ComponentChildren, JSX } from "preact";
 import type { PullRequestCheck, Session, SessionPullRequest } from "#sdk";
+import { mayChange } from "../gateway/may-change.ts";
 import { reviewText as text } from "../texts/review.ts";
+import { askAgent } from "./ask-agent.ts";
 import { GitIcon } from "./git-icons.tsx";
-import { askAgent, mayChange } from "./session-access.ts";
 
 const TONES = { pending: "caution", passed: "good", failed: "bad", skipped: "soft" } as const;
 

@@ -31,7 +31,9 @@ export function RewindDialog({ session, view, turn, onClose }: RewindDialogProps
   const changesFiles = preview !== null && preview.deleted.count + preview.restored.count + preview.commits.length > 0;
   return (
     <Dialog title={text.rewindTitle(later)} class="review-dialog" onClose={onClose}>
-      <p>{text.rewindEffect}</p>
+      <p>
+        {text.rewindEffect} {text.rewindEndsProcesses}
+      </p>
       {preview === null && unknown === null && <Skeleton lines={2} />}
       {session.inPlace && changesFiles && <p class="warning">{text.rewindInPlace(session.cwd)}</p>}
       {preview !== null && <Effects preview={preview} isInPlace={session.inPlace === true} />}

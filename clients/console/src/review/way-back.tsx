@@ -2,6 +2,7 @@ import { createPortal, type JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { ChangedFilePage, CommitReceipt, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
+import { mayChange } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
 import { announce } from "../page/announce.ts";
 import { waysSlot } from "../page/layout.ts";
@@ -16,7 +17,6 @@ import { DeliveryDialog, DeliveryOutcome } from "./delivery-dialog.tsx";
 import { GitIcon } from "./git-icons.tsx";
 import { offeredWays, type Way } from "./offered-ways.ts";
 import { PullRequestDialog } from "./pull-request-dialog.tsx";
-import { mayChange } from "./session-access.ts";
 import { originOf, shortHash } from "./session-origin.ts";
 
 interface WayBackProps {

@@ -1,4 +1,5 @@
 import { count } from "./en.ts";
+import { number } from "./format.ts";
 import { paneText } from "./pane.ts";
 import { reviewText } from "./review.ts";
 
@@ -16,6 +17,9 @@ export const diffText = {
   versionsOf: (path: string) => `Versions of ${path}`,
   showBelow: (lines: number) => `Show the first ${lines} of these lines`,
   showAbove: (lines: number) => `Show the last ${lines} of these lines`,
+  showLongDiff: (lines: number) => `Show ${number(lines)} changed lines`,
+  longDiff: "This diff is long. Showing it may slow the page down.",
+  currentImage: "As it is in the workspace now",
   noLineFeed: "No line feed at the end of the file",
   commentOnLine: (line: number, isRemoved: boolean) => `${isRemoved ? "Removed line" : "Line"} ${line}: comment`,
   commentOn: (place: string) => `Comment on ${place}`,

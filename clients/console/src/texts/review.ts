@@ -119,6 +119,7 @@ export const reviewText = {
   // Rewind
   rewindTitle: (later: number) => `Rewind this turn${later === 0 ? "" : ` and ${count(later, "later one", "later ones")}`}?`,
   rewindEffect: "The conversation and the files return to the time before it. The prompt returns to the text field.",
+  rewindEndsProcesses: "Terminals close, and the commands in them end.",
   rewindInPlace: (folder = "") => `This changes the files in your own folder ${folder}, including your edits since then.`,
   willDelete: (number: number) => `${files(number)} will be deleted`,
   willRestore: (number: number) => `${files(number)} will be restored`,
