@@ -75,6 +75,25 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   expect(complaints).toEqual([]);
 });
 
+test("a changed image is shown, a long diff waits to be asked for, and the terminal docks below them", async () => {
+  const folder = await createRepository();
+  const gateway = await startTestGateway({ catalogue: shellAgents(), env: { REPOSITORY_ROOTS: `*=${dirname(folder)}` } });
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder });
+  const body = { agentType: "shell", source: { repositoryId } };
+  const { id } = (await (await gateway.request("POST", "/api/v1/sessions", { body })).json()) as Session;
+  const client = await gateway.connect();
+  await client.join(id);
+  await runShell(client, id, "seq 20001 > long.txt; echo R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7 | base64 -d > dot.gif");
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/terminal`);
+  await page.getByRole("button", { name: "Show Terminal below" }).click();
+  await expect.poll(() => page.getByRole("img", { name: "dot.gif" }).evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(1);
+  await page.getByRole("button", { name: "Show 20,001 changed lines" }).click();
+  await page.locator(".diff-cell.added").first().waitFor();
+  await page.getByRole("button", { name: "Show Terminal in full height" }).click();
+  await page.locator(".changes").waitFor({ state: "hidden" });
+  expect(complaints).toEqual([]);
+});
+
 test("a pull request is created from the review, shows a failed check, and is replaced only after a warning", async () => {
   const host = await MockHost.start("github");
   const gateway = await startTestGateway({ catalogue: shellAgents(), config: { integrationNetworks: ["127.0.0.1"] } });
