@@ -59,6 +59,7 @@ import "./rest/files.tsp";
 import "./rest/uploads.tsp";
 import "./rest/agents.tsp";
 import "./rest/agent-sign-ins.tsp";
+import "./rest/agent-programs.tsp";
 import "./rest/mcp-servers.tsp";
 import "./rest/me.tsp";
 import "./rest/users.tsp";

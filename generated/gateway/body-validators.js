@@ -2,12 +2,14 @@
 /* eslint-disable */
 import { codePoints, isNumeral, jsonBytes, lowerUuid } from "../runtime/validation.ts";
 export const SessionsCreate_body = validate10;
-const schema11 = {"description":"Request body for creating a session.","type":"object","properties":{"agentType":{"description":"Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Display name of the session. A session without one is named after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to.","$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"description":"Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"description":"Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.","$ref":"spec://protocol/#/$defs/SourceReference"},"branchHint":{"description":"Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered\nrepository has its own branch.","$ref":"spec://protocol/#/$defs/SessionName"},"settings":{"description":"Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the\nagent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"mcpServers":{"description":"MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}}},"required":[],"$id":"spec://export/SessionsCreate_body"};
+const schema11 = {"description":"Request body for creating a session.","type":"object","properties":{"agentType":{"description":"Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Display name of the session. A session without one is named after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to.","$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"description":"Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"description":"Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.","$ref":"spec://protocol/#/$defs/SourceReference"},"branchHint":{"description":"Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered\nrepository has its own branch.","$ref":"spec://protocol/#/$defs/SessionName"},"settings":{"description":"Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the\nagent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"mcpServers":{"description":"MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"mcpServerNames":{"description":"Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails\nwith `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerName"},"maxItems":20}},"required":[],"$id":"spec://export/SessionsCreate_body"};
 const schema13 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
 const schema14 = {"description":"Display name of a session.","type":"string","minLength":1,"maxLength":200};
 const schema15 = {"description":"Project ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema31 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
 const pattern0 = new RegExp("^[a-z0-9][a-z0-9._-]*$", "");
 const pattern1 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$", "");
+const pattern2 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$", "");
 const func2 = codePoints;
 const func4 = lowerUuid;
 const func13 = jsonBytes;
@@ -15,7 +17,6 @@ const schema16 = {"description":"A repository that a session begins with.","type
 const schema17 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
 const schema18 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
 const schema19 = {"description":"Name of a branch or tag.","type":"string","minLength":1,"maxLength":250,"pattern":"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"};
-const pattern2 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$", "");
 const pattern3 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$", "");
 const pattern4 = new RegExp("^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$", "");
 
@@ -848,6 +849,65 @@ var valid0 = _errs23 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.mcpServerNames !== undefined){
+let data10 = data.mcpServerNames;
+const _errs27 = errors;
+if(errors === _errs27){
+if(Array.isArray(data10)){
+if(data10.length > 20){
+validate10.errors = [{instancePath:instancePath+"/mcpServerNames",schemaPath:"#/properties/mcpServerNames/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+var valid7 = true;
+const len0 = data10.length;
+for(let i0=0; i0<len0; i0++){
+let data11 = data10[i0];
+const _errs29 = errors;
+const _errs30 = errors;
+if(errors === _errs30){
+if(typeof data11 === "string"){
+if(!pattern2.test(data11)){
+validate10.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+return false;
+}
+else {
+if(data11.length > 64 && func2(data11) > 64){
+validate10.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data11.length < 1){
+validate10.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate10.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid7 = _errs29 === errors;
+if(!valid7){
+break;
+}
+}
+}
+}
+else {
+validate10.errors = [{instancePath:instancePath+"/mcpServerNames",schemaPath:"#/properties/mcpServerNames/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs27 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -867,7 +927,7 @@ return errors === 0;
 }
 
 export const SessionsUpdate_body = validate20;
-const schema31 = {"description":"Request body for changing a session. Omitted fields stay unchanged.","type":"object","properties":{"name":{"description":"New name of the session.","$ref":"spec://protocol/#/$defs/SessionName"},"projectId":{"description":"Project that the session belongs to. Null removes the session from its project.","anyOf":[{"$ref":"spec://protocol/#/$defs/ProjectId"},{"type":"null"}]},"metadata":{"description":"Custom data of the client. Replaces the previous data as a whole.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":[],"$id":"spec://export/SessionsUpdate_body"};
+const schema32 = {"description":"Request body for changing a session. Omitted fields stay unchanged.","type":"object","properties":{"name":{"description":"New name of the session.","$ref":"spec://protocol/#/$defs/SessionName"},"projectId":{"description":"Project that the session belongs to. Null removes the session from its project.","anyOf":[{"$ref":"spec://protocol/#/$defs/ProjectId"},{"type":"null"}]},"metadata":{"description":"Custom data of the client. Replaces the previous data as a whole.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":[],"$id":"spec://export/SessionsUpdate_body"};
 
 function validate20(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsUpdate_body" */;
@@ -1016,13 +1076,13 @@ return errors === 0;
 }
 
 export const SessionsRunTurn_body = validate21;
-const schema34 = {"description":"Request body for running a turn. The fields are those of the message `run_turn`.","type":"object","properties":{"text":{"description":"Text of the prompt.","$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"description":"Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"description":"Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and\nrun this one next.","type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"description":"Files sent with the text.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["text"],"$id":"spec://export/SessionsRunTurn_body"};
-const schema35 = {"description":"Text that a user sends to an agent.","type":"string","minLength":1,"maxLength":100000};
-const schema36 = {"description":"Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value.","type":"string","minLength":1,"maxLength":64};
-const schema37 = {"description":"A file sent with a prompt.","anyOf":[{"$ref":"spec://protocol/#/$defs/InlineAttachment"},{"$ref":"spec://protocol/#/$defs/FileAttachment"}]};
-const schema38 = {"description":"A file sent with a prompt, including its content.","type":"object","properties":{"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`.","type":"string","minLength":1,"maxLength":127},"data":{"description":"Content of the file, in base64.","$ref":"spec://protocol/#/$defs/Base64"}},"required":["name","mimeType","data"]};
-const schema39 = {"description":"Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes.","type":"string","pattern":"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"};
-const pattern8 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$", "");
+const schema35 = {"description":"Request body for running a turn. The fields are those of the message `run_turn`.","type":"object","properties":{"text":{"description":"Text of the prompt.","$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"description":"Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"description":"Behaviour if another turn is running or queued: fail with `TURN_IN_PROGRESS`, queue the turn, or stop the running turn and\nrun this one next.","type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"description":"Files sent with the text.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["text"],"$id":"spec://export/SessionsRunTurn_body"};
+const schema36 = {"description":"Text that a user sends to an agent.","type":"string","minLength":1,"maxLength":100000};
+const schema37 = {"description":"Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value.","type":"string","minLength":1,"maxLength":64};
+const schema38 = {"description":"A file sent with a prompt.","anyOf":[{"$ref":"spec://protocol/#/$defs/InlineAttachment"},{"$ref":"spec://protocol/#/$defs/FileAttachment"}]};
+const schema39 = {"description":"A file sent with a prompt, including its content.","type":"object","properties":{"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`.","type":"string","minLength":1,"maxLength":127},"data":{"description":"Content of the file, in base64.","$ref":"spec://protocol/#/$defs/Base64"}},"required":["name","mimeType","data"]};
+const schema40 = {"description":"Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes.","type":"string","pattern":"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"};
+const pattern9 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$", "");
 
 function validate23(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -1095,7 +1155,7 @@ const _errs5 = errors;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern8.test(data2)){
+if(!pattern9.test(data2)){
 validate23.errors = [{instancePath:instancePath+"/data",schemaPath:"spec://protocol/#/$defs/Base64/pattern",keyword:"pattern",params:{pattern: "^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"},message:"must match pattern \""+"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"+"\""}];
 return false;
 }
@@ -1123,8 +1183,8 @@ validate23.errors = vErrors;
 return errors === 0;
 }
 
-const schema40 = {"description":"A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its\nown copy, so the uploaded file can be deleted afterwards.","type":"object","properties":{"name":{"description":"File name. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":127},"fileId":{"description":"ID of the uploaded file.","$ref":"spec://protocol/#/$defs/FileId"}},"required":["fileId"]};
-const schema41 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema41 = {"description":"A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its\nown copy, so the uploaded file can be deleted afterwards.","type":"object","properties":{"name":{"description":"File name. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":127},"fileId":{"description":"ID of the uploaded file.","$ref":"spec://protocol/#/$defs/FileId"}},"required":["fileId"]};
+const schema42 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate25(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -1356,7 +1416,7 @@ validate21.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/proper
 return false;
 }
 if(!(((data2 === "reject") || (data2 === "queue")) || (data2 === "interrupt"))){
-validate21.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema34.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
+validate21.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema35.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;
@@ -1411,7 +1471,7 @@ return errors === 0;
 }
 
 export const SessionsSteer_body = validate28;
-const schema42 = {"description":"Request body for sending guidance to the running turn.","type":"object","properties":{"content":{"description":"Text of the guidance.","$ref":"spec://protocol/#/$defs/Prompt"}},"required":["content"],"$id":"spec://export/SessionsSteer_body"};
+const schema43 = {"description":"Request body for sending guidance to the running turn.","type":"object","properties":{"content":{"description":"Text of the guidance.","$ref":"spec://protocol/#/$defs/Prompt"}},"required":["content"],"$id":"spec://export/SessionsSteer_body"};
 
 function validate28(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsSteer_body" */;
@@ -1459,9 +1519,9 @@ return errors === 0;
 }
 
 export const SessionsAnswer_body = validate29;
-const schema44 = {"description":"Request body for answering a question or permission request.","type":"object","properties":{"requestId":{"description":"The question or permission request to answer.","$ref":"spec://protocol/#/$defs/RequestId"},"answers":{"description":"Answers to a question, by the names of its fields.","type":"object","additionalProperties":true},"optionId":{"description":"The chosen option. Required for a permission request, unless it is dismissed.","$ref":"spec://protocol/#/$defs/OptionId"},"dismissed":{"description":"If true, declines the question or rejects the permission request.","type":"boolean","default":false}},"required":["requestId"],"$id":"spec://export/SessionsAnswer_body"};
-const schema45 = {"description":"ID of a question or permission request from an agent. Unique within the session.","type":"string","minLength":1,"maxLength":128};
-const schema46 = {"description":"ID of an answer that can be chosen. Unique within the question or permission request.","type":"string","minLength":1,"maxLength":128};
+const schema45 = {"description":"Request body for answering a question or permission request.","type":"object","properties":{"requestId":{"description":"The question or permission request to answer.","$ref":"spec://protocol/#/$defs/RequestId"},"answers":{"description":"Answers to a question, by the names of its fields.","type":"object","additionalProperties":true},"optionId":{"description":"The chosen option. Required for a permission request, unless it is dismissed.","$ref":"spec://protocol/#/$defs/OptionId"},"dismissed":{"description":"If true, declines the question or rejects the permission request.","type":"boolean","default":false}},"required":["requestId"],"$id":"spec://export/SessionsAnswer_body"};
+const schema46 = {"description":"ID of a question or permission request from an agent. Unique within the session.","type":"string","minLength":1,"maxLength":128};
+const schema47 = {"description":"ID of an answer that can be chosen. Unique within the question or permission request.","type":"string","minLength":1,"maxLength":128};
 
 function validate29(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsAnswer_body" */;
@@ -1572,8 +1632,8 @@ return errors === 0;
 }
 
 export const SessionsRewind_body = validate30;
-const schema47 = {"description":"Request body for rewinding turns.","type":"object","properties":{"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"},"confirm":{"description":"Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a\nrewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.","type":"boolean","default":false}},"required":["turnId"],"$id":"spec://export/SessionsRewind_body"};
-const schema48 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema48 = {"description":"Request body for rewinding turns.","type":"object","properties":{"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"},"confirm":{"description":"Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a\nrewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.","type":"boolean","default":false}},"required":["turnId"],"$id":"spec://export/SessionsRewind_body"};
+const schema49 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate30(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsRewind_body" */;
@@ -1634,8 +1694,8 @@ return errors === 0;
 }
 
 export const SessionsRestoreFile_body = validate31;
-const schema49 = {"description":"Version of a file: the one to restore or, in the response, the new one with the same content.","type":"object","properties":{"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["path","iteration"],"$id":"spec://export/SessionsRestoreFile_body"};
-const schema50 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file.","type":"integer","minimum":1};
+const schema50 = {"description":"Version of a file: the one to restore or, in the response, the new one with the same content.","type":"object","properties":{"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["path","iteration"],"$id":"spec://export/SessionsRestoreFile_body"};
+const schema51 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file.","type":"integer","minimum":1};
 
 function validate31(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsRestoreFile_body" */;
@@ -1710,7 +1770,7 @@ return errors === 0;
 }
 
 export const SessionsFork_body = validate32;
-const schema51 = {"description":"Request body for forking a session.","type":"object","properties":{"seq":{"description":"Sequence number of the last event to copy. By default, the whole log is copied.","type":"integer","minimum":1},"name":{"description":"Name of the new session. By default that of the original session.","$ref":"spec://protocol/#/$defs/SessionName"}},"required":[],"$id":"spec://export/SessionsFork_body"};
+const schema52 = {"description":"Request body for forking a session.","type":"object","properties":{"seq":{"description":"Sequence number of the last event to copy. By default, the whole log is copied.","type":"integer","minimum":1},"name":{"description":"Name of the new session. By default that of the original session.","$ref":"spec://protocol/#/$defs/SessionName"},"mcpServerNames":{"description":"Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerName"},"maxItems":20}},"required":[],"$id":"spec://export/SessionsFork_body"};
 
 function validate32(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionsFork_body" */;
@@ -1766,6 +1826,65 @@ var valid0 = _errs3 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.mcpServerNames !== undefined){
+let data2 = data.mcpServerNames;
+const _errs6 = errors;
+if(errors === _errs6){
+if(Array.isArray(data2)){
+if(data2.length > 20){
+validate32.errors = [{instancePath:instancePath+"/mcpServerNames",schemaPath:"#/properties/mcpServerNames/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+var valid2 = true;
+const len0 = data2.length;
+for(let i0=0; i0<len0; i0++){
+let data3 = data2[i0];
+const _errs8 = errors;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(!pattern2.test(data3)){
+validate32.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+return false;
+}
+else {
+if(data3.length > 64 && func2(data3) > 64){
+validate32.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate32.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate32.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid2 = _errs8 === errors;
+if(!valid2){
+break;
+}
+}
+}
+}
+else {
+validate32.errors = [{instancePath:instancePath+"/mcpServerNames",schemaPath:"#/properties/mcpServerNames/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 else {
@@ -1778,7 +1897,7 @@ return errors === 0;
 }
 
 export const SessionQueueUpdate_body = validate33;
-const schema53 = {"description":"Request body for changing a queued turn. Omitted fields stay unchanged.","type":"object","properties":{"text":{"description":"New prompt.","$ref":"spec://protocol/#/$defs/Prompt"},"position":{"description":"New position in the queue, starting at 1. A position beyond the end moves the turn to the end.","type":"integer","minimum":1}},"required":[],"$id":"spec://export/SessionQueueUpdate_body"};
+const schema55 = {"description":"Request body for changing a queued turn. Omitted fields stay unchanged.","type":"object","properties":{"text":{"description":"New prompt.","$ref":"spec://protocol/#/$defs/Prompt"},"position":{"description":"New position in the queue, starting at 1. A position beyond the end moves the turn to the end.","type":"integer","minimum":1}},"required":[],"$id":"spec://export/SessionQueueUpdate_body"};
 
 function validate33(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionQueueUpdate_body" */;
@@ -1846,7 +1965,7 @@ return errors === 0;
 }
 
 export const SessionSettingsUpdate_body = validate34;
-const schema55 = {"description":"Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a\nsetting, such as `mode` or `model`, fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the new mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"New values of options, by option ID.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}},"reset":{"description":"True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are\napplied. Fails with `TURN_IN_PROGRESS` while a turn is running or queued.","type":"boolean"}},"required":[],"$id":"spec://export/SessionSettingsUpdate_body"};
+const schema57 = {"description":"Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a\nsetting, such as `mode` or `model`, fails with `INVALID_MESSAGE`.","type":"object","properties":{"modeId":{"description":"ID of the new mode.","type":"string","minLength":1,"maxLength":256},"options":{"description":"New values of options, by option ID.","type":"object","additionalProperties":{"anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}},"reset":{"description":"True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are\napplied. Fails with `TURN_IN_PROGRESS` while a turn is running or queued.","type":"boolean"}},"required":[],"$id":"spec://export/SessionSettingsUpdate_body"};
 
 function validate34(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionSettingsUpdate_body" */;
@@ -1998,10 +2117,10 @@ return errors === 0;
 }
 
 export const SessionProcessesCreate_body = validate35;
-const schema57 = {"description":"Request body for starting a process.","type":"object","properties":{"command":{"description":"Command for the shell, on one line. By default the shell is interactive.","type":"string","minLength":1,"maxLength":10000,"pattern":"^[^\\x00\\n]*$"},"columns":{"$ref":"spec://protocol/#/$defs/TerminalColumns","default":80},"rows":{"$ref":"spec://protocol/#/$defs/TerminalRows","default":24}},"required":[],"$id":"spec://export/SessionProcessesCreate_body"};
-const schema58 = {"description":"Width of a terminal, in characters.","type":"integer","minimum":2,"maximum":1000};
-const schema59 = {"description":"Height of a terminal, in lines.","type":"integer","minimum":1,"maximum":500};
-const pattern11 = new RegExp("^[^\\x00\\n]*$", "");
+const schema59 = {"description":"Request body for starting a process.","type":"object","properties":{"command":{"description":"Command for the shell, on one line. By default the shell is interactive.","type":"string","minLength":1,"maxLength":10000,"pattern":"^[^\\x00\\n]*$"},"columns":{"$ref":"spec://protocol/#/$defs/TerminalColumns","default":80},"rows":{"$ref":"spec://protocol/#/$defs/TerminalRows","default":24}},"required":[],"$id":"spec://export/SessionProcessesCreate_body"};
+const schema60 = {"description":"Width of a terminal, in characters.","type":"integer","minimum":2,"maximum":1000};
+const schema61 = {"description":"Height of a terminal, in lines.","type":"integer","minimum":1,"maximum":500};
+const pattern13 = new RegExp("^[^\\x00\\n]*$", "");
 
 function validate35(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionProcessesCreate_body" */;
@@ -2020,7 +2139,7 @@ let data0 = data.command;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(!pattern11.test(data0)){
+if(!pattern13.test(data0)){
 validate35.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/pattern",keyword:"pattern",params:{pattern: "^[^\\x00\\n]*$"},message:"must match pattern \""+"^[^\\x00\\n]*$"+"\""}];
 return false;
 }
@@ -2106,13 +2225,13 @@ return errors === 0;
 }
 
 export const RepositoriesCreate_body = validate36;
-const schema60 = {"description":"Request body for registering a repository.","type":"object","properties":{"kind":{"description":"See `RepositoryKind`.","type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"description":"Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password.","type":"string","minLength":1,"maxLength":4096},"name":{"description":"Display name. By default the last part of `location`.","$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"description":"Credential of the tenant with the token for the server, or with `USER:PASSWORD`. The caller also needs `credential:manage`. Without it,\n`github` uses the tenant's integration if that is for the same server.","$ref":"spec://protocol/#/$defs/CredentialName"},"setupCommand":{"description":"Command that runs in each new clone before its first turn, such as `npm ci`.","$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"description":"Ignored files of a folder that each new clone gets, such as `.env`.","$ref":"spec://protocol/#/$defs/CopyFiles"}},"required":["kind","location"],"$id":"spec://export/RepositoriesCreate_body"};
-const schema61 = {"description":"Display name of a repository.","type":"string","minLength":1,"maxLength":200};
-const schema62 = {"description":"Name of a credential, and of the environment variable by which agents receive it.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"};
-const schema63 = {"description":"Command for the shell.","type":"string","minLength":1,"maxLength":4000};
-const pattern12 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "");
-const schema64 = {"description":"Patterns of files, written like the lines of `.gitignore`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CopyFilePattern"},"maxItems":50};
-const schema65 = {"description":"Pattern of files, written like a line of `.gitignore`.","type":"string","minLength":1,"maxLength":500};
+const schema62 = {"description":"Request body for registering a repository.","type":"object","properties":{"kind":{"description":"See `RepositoryKind`.","type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"description":"Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password.","type":"string","minLength":1,"maxLength":4096},"name":{"description":"Display name. By default the last part of `location`.","$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"description":"Credential of the tenant with the token for the server, or with `USER:PASSWORD`. The caller also needs `credential:manage`. Without it,\n`github` uses the tenant's integration if that is for the same server.","$ref":"spec://protocol/#/$defs/CredentialName"},"setupCommand":{"description":"Command that runs in each new clone before its first turn, such as `npm ci`.","$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"description":"Ignored files of a folder that each new clone gets, such as `.env`.","$ref":"spec://protocol/#/$defs/CopyFiles"}},"required":["kind","location"],"$id":"spec://export/RepositoriesCreate_body"};
+const schema63 = {"description":"Display name of a repository.","type":"string","minLength":1,"maxLength":200};
+const schema64 = {"description":"Name of a credential, and of the environment variable by which agents receive it.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z_][A-Za-z0-9_]*$"};
+const schema65 = {"description":"Command for the shell.","type":"string","minLength":1,"maxLength":4000};
+const pattern14 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "");
+const schema66 = {"description":"Patterns of files, written like the lines of `.gitignore`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/CopyFilePattern"},"maxItems":50};
+const schema67 = {"description":"Pattern of files, written like a line of `.gitignore`.","type":"string","minLength":1,"maxLength":500};
 
 function validate37(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2185,7 +2304,7 @@ validate36.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties
 return false;
 }
 if(!(((((data0 === "folder") || (data0 === "git")) || (data0 === "github")) || (data0 === "gitlab")) || (data0 === "gitea"))){
-validate36.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema60.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate36.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema62.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -2255,7 +2374,7 @@ const _errs8 = errors;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(!pattern12.test(data3)){
+if(!pattern14.test(data3)){
 validate36.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
 return false;
 }
@@ -2339,7 +2458,7 @@ return errors === 0;
 }
 
 export const RepositoriesUpdate_body = validate39;
-const schema66 = {"description":"Request body for changing a repository. Omitted fields stay unchanged, and null removes a field.","type":"object","properties":{"name":{"description":"New display name.","$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"description":"New credential. The caller also needs `credential:manage`.","anyOf":[{"$ref":"spec://protocol/#/$defs/CredentialName"},{"type":"null"}]},"setupCommand":{"description":"New command for new clones.","anyOf":[{"$ref":"spec://protocol/#/$defs/SetupCommand"},{"type":"null"}]},"copyFiles":{"description":"New list of ignored files for new clones. It may be empty.","$ref":"spec://protocol/#/$defs/CopyFiles"}},"required":[],"$id":"spec://export/RepositoriesUpdate_body"};
+const schema68 = {"description":"Request body for changing a repository. Omitted fields stay unchanged, and null removes a field.","type":"object","properties":{"name":{"description":"New display name.","$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"description":"New credential. The caller also needs `credential:manage`.","anyOf":[{"$ref":"spec://protocol/#/$defs/CredentialName"},{"type":"null"}]},"setupCommand":{"description":"New command for new clones.","anyOf":[{"$ref":"spec://protocol/#/$defs/SetupCommand"},{"type":"null"}]},"copyFiles":{"description":"New list of ignored files for new clones. It may be empty.","$ref":"spec://protocol/#/$defs/CopyFiles"}},"required":[],"$id":"spec://export/RepositoriesUpdate_body"};
 
 function validate40(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2435,7 +2554,7 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data1 === "string"){
-if(!pattern12.test(data1)){
+if(!pattern14.test(data1)){
 const err0 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""};
 if(vErrors === null){
 vErrors = [err0];
@@ -2641,10 +2760,10 @@ return errors === 0;
 }
 
 export const SessionCommitsCreate_body = validate42;
-const schema72 = {"description":"Request body for committing files of the workspace.","type":"object","properties":{"message":{"description":"Message of the commit.","type":"string","minLength":1,"maxLength":65536},"tree":{"description":"Tree of the working files that was reviewed: `to` of the changes.","$ref":"spec://protocol/#/$defs/GitObjectId"},"paths":{"description":"Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"minItems":1,"maxItems":10000}},"required":["message","tree"],"$id":"spec://export/SessionCommitsCreate_body"};
-const schema73 = {"description":"Full hash of a commit or tree.","type":"string","pattern":"^[0-9a-f]{40}$"};
-const schema74 = {"description":"Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the\npath is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.","type":"string","maxLength":4096};
-const pattern14 = new RegExp("^[0-9a-f]{40}$", "");
+const schema74 = {"description":"Request body for committing files of the workspace.","type":"object","properties":{"message":{"description":"Message of the commit.","type":"string","minLength":1,"maxLength":65536},"tree":{"description":"Tree of the working files that was reviewed: `to` of the changes.","$ref":"spec://protocol/#/$defs/GitObjectId"},"paths":{"description":"Files with uncommitted changes to commit. By default all. A renamed file needs both of its paths.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"minItems":1,"maxItems":10000}},"required":["message","tree"],"$id":"spec://export/SessionCommitsCreate_body"};
+const schema75 = {"description":"Full hash of a commit or tree.","type":"string","pattern":"^[0-9a-f]{40}$"};
+const schema76 = {"description":"Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the\npath is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.","type":"string","maxLength":4096};
+const pattern16 = new RegExp("^[0-9a-f]{40}$", "");
 
 function validate42(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionCommitsCreate_body" */;
@@ -2691,7 +2810,7 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern14.test(data1)){
+if(!pattern16.test(data1)){
 validate42.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
 return false;
 }
@@ -2772,8 +2891,8 @@ return errors === 0;
 }
 
 export const SessionCommitsDeliver_body = validate43;
-const schema75 = {"description":"Request body for bringing work into the folder of a repository.","type":"object","properties":{"commit":{"description":"A commit of the session. For `apply` it can also be a checkpoint.","$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery.","$ref":"spec://protocol/#/$defs/DeliveryKind","default":"branch"},"replaces":{"description":"For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.","$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"],"$id":"spec://export/SessionCommitsDeliver_body"};
-const schema77 = {"description":"Way in which work gets into the folder of a repository.\n- `branch`: the folder gets the session's branch. Its files and its HEAD stay unchanged.\n- `merge`: the commit is merged into the branch that is checked out.\n- `apply`: the difference since the session began is applied to the working files, without a commit.","type":"string","enum":["branch","merge","apply"]};
+const schema77 = {"description":"Request body for bringing work into the folder of a repository.","type":"object","properties":{"commit":{"description":"A commit of the session. For `apply` it can also be a checkpoint.","$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery.","$ref":"spec://protocol/#/$defs/DeliveryKind","default":"branch"},"replaces":{"description":"For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.","$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"],"$id":"spec://export/SessionCommitsDeliver_body"};
+const schema79 = {"description":"Way in which work gets into the folder of a repository.\n- `branch`: the folder gets the session's branch. Its files and its HEAD stay unchanged.\n- `merge`: the commit is merged into the branch that is checked out.\n- `apply`: the difference since the session began is applied to the working files, without a commit.","type":"string","enum":["branch","merge","apply"]};
 
 function validate43(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionCommitsDeliver_body" */;
@@ -2796,7 +2915,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern14.test(data0)){
+if(!pattern16.test(data0)){
 validate43.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
 return false;
 }
@@ -2819,7 +2938,7 @@ validate43.errors = [{instancePath:instancePath+"/how",schemaPath:"spec://protoc
 return false;
 }
 if(!(((data1 === "branch") || (data1 === "merge")) || (data1 === "apply"))){
-validate43.errors = [{instancePath:instancePath+"/how",schemaPath:"spec://protocol/#/$defs/DeliveryKind/enum",keyword:"enum",params:{allowedValues: schema77.enum},message:"must be equal to one of the allowed values"}];
+validate43.errors = [{instancePath:instancePath+"/how",schemaPath:"spec://protocol/#/$defs/DeliveryKind/enum",keyword:"enum",params:{allowedValues: schema79.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -2830,7 +2949,7 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(!pattern14.test(data2)){
+if(!pattern16.test(data2)){
 validate43.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
 return false;
 }
@@ -2859,7 +2978,7 @@ return errors === 0;
 }
 
 export const SessionPullRequestsPush_body = validate44;
-const schema79 = {"description":"Request body for pushing a commit.","type":"object","properties":{"commit":{"description":"A commit of the session.","$ref":"spec://protocol/#/$defs/GitObjectId"},"replaces":{"description":"The commit of the branch at the server that may be replaced although `commit` does not contain it.","$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"],"$id":"spec://export/SessionPullRequestsPush_body"};
+const schema81 = {"description":"Request body for pushing a commit.","type":"object","properties":{"commit":{"description":"A commit of the session.","$ref":"spec://protocol/#/$defs/GitObjectId"},"replaces":{"description":"The commit of the branch at the server that may be replaced although `commit` does not contain it.","$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"],"$id":"spec://export/SessionPullRequestsPush_body"};
 
 function validate44(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionPullRequestsPush_body" */;
@@ -2879,7 +2998,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern14.test(data0)){
+if(!pattern16.test(data0)){
 validate44.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
 return false;
 }
@@ -2901,7 +3020,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern14.test(data1)){
+if(!pattern16.test(data1)){
 validate44.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
 return false;
 }
@@ -2929,9 +3048,9 @@ return errors === 0;
 }
 
 export const SessionPullRequestsPropose_body = validate45;
-const schema82 = {"description":"Request body for creating or updating the pull request of a session.","type":"object","properties":{"commit":{"description":"A commit of the session.","$ref":"spec://protocol/#/$defs/GitObjectId"},"replaces":{"description":"The commit of the branch at the server that may be replaced although `commit` does not contain it.","$ref":"spec://protocol/#/$defs/GitObjectId"},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown. Unchanged if it is omitted.","$ref":"spec://protocol/#/$defs/GithubText"},"base":{"description":"Branch that the changes are for. By default the one that the session began from. Unchanged if it is omitted.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet. Unchanged if it is omitted.","type":"boolean"}},"required":["commit","title"],"$id":"spec://export/SessionPullRequestsPropose_body"};
-const schema85 = {"description":"Title of an issue or pull request.","type":"string","minLength":1,"maxLength":256};
-const schema86 = {"description":"Text in Markdown.","type":"string","maxLength":65536};
+const schema84 = {"description":"Request body for creating or updating the pull request of a session.","type":"object","properties":{"commit":{"description":"A commit of the session.","$ref":"spec://protocol/#/$defs/GitObjectId"},"replaces":{"description":"The commit of the branch at the server that may be replaced although `commit` does not contain it.","$ref":"spec://protocol/#/$defs/GitObjectId"},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown. Unchanged if it is omitted.","$ref":"spec://protocol/#/$defs/GithubText"},"base":{"description":"Branch that the changes are for. By default the one that the session began from. Unchanged if it is omitted.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet. Unchanged if it is omitted.","type":"boolean"}},"required":["commit","title"],"$id":"spec://export/SessionPullRequestsPropose_body"};
+const schema87 = {"description":"Title of an issue or pull request.","type":"string","minLength":1,"maxLength":256};
+const schema88 = {"description":"Text in Markdown.","type":"string","maxLength":65536};
 
 function validate45(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SessionPullRequestsPropose_body" */;
@@ -2951,7 +3070,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern14.test(data0)){
+if(!pattern16.test(data0)){
 validate45.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
 return false;
 }
@@ -2973,7 +3092,7 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern14.test(data1)){
+if(!pattern16.test(data1)){
 validate45.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
 return false;
 }
@@ -3101,7 +3220,7 @@ return errors === 0;
 }
 
 export const FilesSign_body = validate46;
-const schema88 = {"description":"Request body for signing a link.","type":"object","properties":{"expiresInSeconds":{"description":"Time for which the link is valid, in seconds.","type":"integer","minimum":60,"maximum":3600,"default":300}},"required":[],"$id":"spec://export/FilesSign_body"};
+const schema90 = {"description":"Request body for signing a link.","type":"object","properties":{"expiresInSeconds":{"description":"Time for which the link is valid, in seconds.","type":"integer","minimum":60,"maximum":3600,"default":300}},"required":[],"$id":"spec://export/FilesSign_body"};
 
 function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/FilesSign_body" */;
@@ -3143,7 +3262,7 @@ return errors === 0;
 }
 
 export const AgentSignInsStart_body = validate47;
-const schema89 = {"description":"Request to sign an agent in.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"methodId":{"description":"One of the agent's methods; with another one the sign-in fails. Defaults to the first.","type":"string","minLength":1,"maxLength":256}},"required":["agentType"],"$id":"spec://export/AgentSignInsStart_body"};
+const schema91 = {"description":"Request to sign an agent in.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"methodId":{"description":"One of the agent's methods; with another one the sign-in fails. Defaults to the first.","type":"string","minLength":1,"maxLength":256}},"required":["agentType"],"$id":"spec://export/AgentSignInsStart_body"};
 
 function validate47(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AgentSignInsStart_body" */;
@@ -3230,8 +3349,8 @@ return errors === 0;
 }
 
 export const AgentSignInsSendCode_body = validate48;
-const schema91 = {"description":"A code that completes a sign-in.","type":"object","properties":{"code":{"description":"The code that the linked page shows.","type":"string","minLength":1,"maxLength":4096,"pattern":"^[!-~]+$"}},"required":["code"],"$id":"spec://export/AgentSignInsSendCode_body"};
-const pattern23 = new RegExp("^[!-~]+$", "");
+const schema93 = {"description":"A code that completes a sign-in.","type":"object","properties":{"code":{"description":"The code that the linked page shows.","type":"string","minLength":1,"maxLength":4096,"pattern":"^[!-~]+$"}},"required":["code"],"$id":"spec://export/AgentSignInsSendCode_body"};
+const pattern25 = new RegExp("^[!-~]+$", "");
 
 function validate48(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AgentSignInsSendCode_body" */;
@@ -3250,7 +3369,7 @@ let data0 = data.code;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(!pattern23.test(data0)){
+if(!pattern25.test(data0)){
 validate48.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/pattern",keyword:"pattern",params:{pattern: "^[!-~]+$"},message:"must match pattern \""+"^[!-~]+$"+"\""}];
 return false;
 }
@@ -3284,35 +3403,32 @@ validate48.errors = vErrors;
 return errors === 0;
 }
 
-export const SessionMcpServersWrite_body = validate49;
-const schema92 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[],"$id":"spec://export/SessionMcpServersWrite_body"};
+export const ModelListsCreate_body = validate49;
+const schema94 = {"description":"Request body for listing the models of a provider.","type":"object","properties":{"api":{"description":"Provider or protocol of the endpoint, as in the agent's entry. An Ensemble gateway has no list.","type":"string","enum":["openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"description":"Base URL of the endpoint, as in the agent's entry. Its host must be public, or in a network of `INTEGRATION_NETWORKS`.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"apiKey":{"description":"Value of the provider's key. It is not stored. Without this field and `credential`, no key is sent.","type":"string","minLength":1,"maxLength":16384},"credential":{"description":"Name of the tenant's credential that has the key. Excludes `apiKey`.","$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["api"],"$id":"spec://export/ModelListsCreate_body"};
+const pattern26 = new RegExp("^https?://[^\\s/?#@]+(/[^\\s?#]*)?$", "");
 
 function validate49(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SessionMcpServersWrite_body" */;
+/*# sourceURL="spec://export/ModelListsCreate_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.command !== undefined){
-let data0 = data.command;
+let missing0;
+if((data.api === undefined) && (missing0 = "api")){
+validate49.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.api !== undefined){
+let data0 = data.api;
 const _errs1 = errors;
-if(errors === _errs1){
-if(typeof data0 === "string"){
-if(data0.length > 4096 && func2(data0) > 4096){
-validate49.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+if(typeof data0 !== "string"){
+validate49.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-else {
-if(data0.length < 1){
-validate49.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+if(!((((((((data0 === "openai") || (data0 === "openai-responses")) || (data0 === "anthropic")) || (data0 === "gemini")) || (data0 === "azure")) || (data0 === "openrouter")) || (data0 === "ollama")) || (data0 === "llama.cpp"))){
+validate49.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema94.properties.api.enum},message:"must be equal to one of the allowed values"}];
 return false;
-}
-}
-}
-else {
-validate49.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
 }
 var valid0 = _errs1 === errors;
 }
@@ -3320,102 +3436,18 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.args !== undefined){
-let data1 = data.args;
+if(data.url !== undefined){
+let data1 = data.url;
 const _errs3 = errors;
 if(errors === _errs3){
-if(Array.isArray(data1)){
-if(data1.length > 200){
-validate49.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
+if(typeof data1 === "string"){
+if(!pattern26.test(data1)){
+validate49.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"+"\""}];
 return false;
 }
 else {
-var valid1 = true;
-const len0 = data1.length;
-for(let i0=0; i0<len0; i0++){
-let data2 = data1[i0];
-const _errs5 = errors;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data2 === "string"){
-if(data2.length > 16384 && func2(data2) > 16384){
-validate49.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
-return false;
-}
-}
-else {
-validate49.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid1 = _errs5 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-else {
-validate49.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.env !== undefined){
-let data3 = data.env;
-const _errs8 = errors;
-if(errors === _errs8){
-if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
-for(const key0 in data3){
-let data4 = data3[key0];
-const _errs11 = errors;
-const _errs12 = errors;
-if(errors === _errs12){
-if(typeof data4 === "string"){
-if(data4.length > 16384 && func2(data4) > 16384){
-validate49.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
-return false;
-}
-}
-else {
-validate49.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid3 = _errs11 === errors;
-if(!valid3){
-break;
-}
-}
-}
-else {
-validate49.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs8 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.url !== undefined){
-let data5 = data.url;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data5 === "string"){
-if(data5.length > 4096 && func2(data5) > 4096){
-validate49.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
-return false;
-}
-else {
-if(data5.length < 1){
-validate49.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+if(data1.length > 2000 && func2(data1) > 2000){
+validate49.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
@@ -3425,66 +3457,71 @@ validate49.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/
 return false;
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs3 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.headers !== undefined){
-let data6 = data.headers;
-const _errs16 = errors;
-if(errors === _errs16){
-if(data6 && typeof data6 == "object" && !Array.isArray(data6)){
-for(const key1 in data6){
-let data7 = data6[key1];
-const _errs19 = errors;
-const _errs20 = errors;
-if(errors === _errs20){
-if(typeof data7 === "string"){
-if(data7.length > 16384 && func2(data7) > 16384){
-validate49.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+if(data.apiKey !== undefined){
+let data2 = data.apiKey;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data2 === "string"){
+if(data2.length > 16384 && func2(data2) > 16384){
+validate49.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
-}
 }
 else {
-validate49.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(data2.length < 1){
+validate49.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
-}
-}
-var valid5 = _errs19 === errors;
-if(!valid5){
-break;
 }
 }
 }
 else {
-validate49.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate49.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"#/properties/apiKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
-var valid0 = _errs16 === errors;
+var valid0 = _errs5 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.type !== undefined){
-let data8 = data.type;
-const _errs22 = errors;
-if(typeof data8 !== "string"){
-validate49.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(data.credential !== undefined){
+let data3 = data.credential;
+const _errs7 = errors;
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data3 === "string"){
+if(!pattern14.test(data3)){
+validate49.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
 return false;
 }
-if(!(((data8 === "stdio") || (data8 === "http")) || (data8 === "sse"))){
-validate49.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema30.enum},message:"must be equal to one of the allowed values"}];
+else {
+if(data3.length > 100 && func2(data3) > 100){
+validate49.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
-var valid0 = _errs22 === errors;
+else {
+if(data3.length < 1){
+validate49.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate49.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs7 === errors;
 }
 else {
 var valid0 = true;
-}
 }
 }
 }
@@ -3500,11 +3537,11 @@ validate49.errors = vErrors;
 return errors === 0;
 }
 
-export const AgentMcpServersWrite_body = validate50;
-const schema97 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[],"$id":"spec://export/AgentMcpServersWrite_body"};
+export const SessionMcpServersWrite_body = validate50;
+const schema96 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[],"$id":"spec://export/SessionMcpServersWrite_body"};
 
 function validate50(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/AgentMcpServersWrite_body" */;
+/*# sourceURL="spec://export/SessionMcpServersWrite_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -3716,30 +3753,208 @@ validate50.errors = vErrors;
 return errors === 0;
 }
 
-export const MeUpdatePreferences_body = validate51;
-const schema102 = {"description":"Request body for changing the caller's preferences.","type":"object","properties":{"preferences":{"description":"New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.","type":"object","additionalProperties":true}},"required":["preferences"],"$id":"spec://export/MeUpdatePreferences_body"};
+export const AgentMcpServersWrite_body = validate51;
+const schema101 = {"description":"Configuration of a server of the Model Context Protocol. It has either `command` or `url`. A request with other fields here fails with\n`INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"}},"required":[],"$id":"spec://export/AgentMcpServersWrite_body"};
 
 function validate51(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/MeUpdatePreferences_body" */;
+/*# sourceURL="spec://export/AgentMcpServersWrite_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.preferences === undefined) && (missing0 = "preferences")){
-validate51.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.preferences !== undefined){
-let data0 = data.preferences;
+if(data.command !== undefined){
+let data0 = data.command;
 const _errs1 = errors;
 if(errors === _errs1){
-if(data0 && typeof data0 == "object" && !Array.isArray(data0)){
+if(typeof data0 === "string"){
+if(data0.length > 4096 && func2(data0) > 4096){
+validate51.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
 }
 else {
-validate51.errors = [{instancePath:instancePath+"/preferences",schemaPath:"#/properties/preferences/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data0.length < 1){
+validate51.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
+}
+}
+}
+else {
+validate51.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.args !== undefined){
+let data1 = data.args;
+const _errs3 = errors;
+if(errors === _errs3){
+if(Array.isArray(data1)){
+if(data1.length > 200){
+validate51.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
+return false;
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs5 = errors;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 16384 && func2(data2) > 16384){
+validate51.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate51.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid1 = _errs5 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+validate51.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.env !== undefined){
+let data3 = data.env;
+const _errs8 = errors;
+if(errors === _errs8){
+if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
+for(const key0 in data3){
+let data4 = data3[key0];
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 16384 && func2(data4) > 16384){
+validate51.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate51.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid3 = _errs11 === errors;
+if(!valid3){
+break;
+}
+}
+}
+else {
+validate51.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.url !== undefined){
+let data5 = data.url;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data5 === "string"){
+if(data5.length > 4096 && func2(data5) > 4096){
+validate51.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data5.length < 1){
+validate51.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate51.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.headers !== undefined){
+let data6 = data.headers;
+const _errs16 = errors;
+if(errors === _errs16){
+if(data6 && typeof data6 == "object" && !Array.isArray(data6)){
+for(const key1 in data6){
+let data7 = data6[key1];
+const _errs19 = errors;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data7 === "string"){
+if(data7.length > 16384 && func2(data7) > 16384){
+validate51.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate51.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid5 = _errs19 === errors;
+if(!valid5){
+break;
+}
+}
+}
+else {
+validate51.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.type !== undefined){
+let data8 = data.type;
+const _errs22 = errors;
+if(typeof data8 !== "string"){
+validate51.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data8 === "stdio") || (data8 === "http")) || (data8 === "sse"))){
+validate51.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema30.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -3754,39 +3969,33 @@ validate51.errors = vErrors;
 return errors === 0;
 }
 
-export const MeWriteDevice_body = validate52;
-const schema103 = {"description":"Request body for creating or replacing a device.","type":"object","properties":{"name":{"description":"Display name.","type":"string","minLength":1,"maxLength":200},"platform":{"description":"Platform of the device, for example `ios` or `web`.","type":"string","maxLength":64},"pushToken":{"description":"Push notification token.","type":"string","maxLength":4096},"capabilities":{"description":"Capabilities of the device, defined by the client.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":["name"],"$id":"spec://export/MeWriteDevice_body"};
+export const McpServersWrite_body = validate52;
+const schema106 = {"description":"Request body for setting an MCP server of the tenant. A request with other fields fails with `INVALID_MESSAGE`.","type":"object","properties":{"command":{"description":"Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.","type":"string","minLength":1,"maxLength":4096},"args":{"description":"Command-line arguments. Only with `command`.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerValue"},"maxItems":200},"env":{"description":"Environment variables of the program, by name. Only with `command`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"url":{"description":"HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.","type":"string","minLength":1,"maxLength":4096},"headers":{"description":"HTTP headers of each request, by name. Only with `url`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerValue"}},"type":{"description":"Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.","$ref":"spec://protocol/#/$defs/McpTransport"},"credentials":{"description":"Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the\nheader `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}}},"required":[],"$id":"spec://export/McpServersWrite_body"};
 
 function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/MeWriteDevice_body" */;
+/*# sourceURL="spec://export/McpServersWrite_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-validate52.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.name !== undefined){
-let data0 = data.name;
+if(data.command !== undefined){
+let data0 = data.command;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(data0.length > 200 && func2(data0) > 200){
-validate52.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+if(data0.length > 4096 && func2(data0) > 4096){
+validate52.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate52.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate52.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate52.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate52.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -3796,18 +4005,43 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.platform !== undefined){
-let data1 = data.platform;
+if(data.args !== undefined){
+let data1 = data.args;
 const _errs3 = errors;
 if(errors === _errs3){
-if(typeof data1 === "string"){
-if(data1.length > 64 && func2(data1) > 64){
-validate52.errors = [{instancePath:instancePath+"/platform",schemaPath:"#/properties/platform/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+if(Array.isArray(data1)){
+if(data1.length > 200){
+validate52.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
+return false;
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs5 = errors;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 16384 && func2(data2) > 16384){
+validate52.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 }
 else {
-validate52.errors = [{instancePath:instancePath+"/platform",schemaPath:"#/properties/platform/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate52.errors = [{instancePath:instancePath+"/args/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid1 = _errs5 === errors;
+if(!valid1){
+break;
+}
+}
+}
+}
+else {
+validate52.errors = [{instancePath:instancePath+"/args",schemaPath:"#/properties/args/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -3817,46 +4051,176 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.pushToken !== undefined){
-let data2 = data.pushToken;
-const _errs5 = errors;
-if(errors === _errs5){
-if(typeof data2 === "string"){
-if(data2.length > 4096 && func2(data2) > 4096){
-validate52.errors = [{instancePath:instancePath+"/pushToken",schemaPath:"#/properties/pushToken/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+if(data.env !== undefined){
+let data3 = data.env;
+const _errs8 = errors;
+if(errors === _errs8){
+if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
+for(const key0 in data3){
+let data4 = data3[key0];
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 16384 && func2(data4) > 16384){
+validate52.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 }
 else {
-validate52.errors = [{instancePath:instancePath+"/pushToken",schemaPath:"#/properties/pushToken/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate52.errors = [{instancePath:instancePath+"/env/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
-var valid0 = _errs5 === errors;
+var valid3 = _errs11 === errors;
+if(!valid3){
+break;
+}
+}
+}
+else {
+validate52.errors = [{instancePath:instancePath+"/env",schemaPath:"#/properties/env/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.capabilities !== undefined){
-let data3 = data.capabilities;
-const _errs7 = errors;
-if(func13(data3) > 16384){
-validate52.errors = [{instancePath:instancePath+"/capabilities",schemaPath:"#/properties/capabilities/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+if(data.url !== undefined){
+let data5 = data.url;
+const _errs14 = errors;
+if(errors === _errs14){
+if(typeof data5 === "string"){
+if(data5.length > 4096 && func2(data5) > 4096){
+validate52.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
-}
-if(errors === _errs7){
-if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
 }
 else {
-validate52.errors = [{instancePath:instancePath+"/capabilities",schemaPath:"#/properties/capabilities/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(data5.length < 1){
+validate52.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
-var valid0 = _errs7 === errors;
+}
+else {
+validate52.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.headers !== undefined){
+let data6 = data.headers;
+const _errs16 = errors;
+if(errors === _errs16){
+if(data6 && typeof data6 == "object" && !Array.isArray(data6)){
+for(const key1 in data6){
+let data7 = data6[key1];
+const _errs19 = errors;
+const _errs20 = errors;
+if(errors === _errs20){
+if(typeof data7 === "string"){
+if(data7.length > 16384 && func2(data7) > 16384){
+validate52.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
+return false;
+}
+}
+else {
+validate52.errors = [{instancePath:instancePath+"/headers/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/McpServerValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid5 = _errs19 === errors;
+if(!valid5){
+break;
+}
+}
+}
+else {
+validate52.errors = [{instancePath:instancePath+"/headers",schemaPath:"#/properties/headers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.type !== undefined){
+let data8 = data.type;
+const _errs22 = errors;
+if(typeof data8 !== "string"){
+validate52.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data8 === "stdio") || (data8 === "http")) || (data8 === "sse"))){
+validate52.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/McpTransport/enum",keyword:"enum",params:{allowedValues: schema30.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs22 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.credentials !== undefined){
+let data9 = data.credentials;
+const _errs25 = errors;
+if(errors === _errs25){
+if(data9 && typeof data9 == "object" && !Array.isArray(data9)){
+for(const key2 in data9){
+let data10 = data9[key2];
+const _errs28 = errors;
+const _errs29 = errors;
+if(errors === _errs29){
+if(typeof data10 === "string"){
+if(!pattern14.test(data10)){
+validate52.errors = [{instancePath:instancePath+"/credentials/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
+return false;
+}
+else {
+if(data10.length > 100 && func2(data10) > 100){
+validate52.errors = [{instancePath:instancePath+"/credentials/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+return false;
+}
+else {
+if(data10.length < 1){
+validate52.errors = [{instancePath:instancePath+"/credentials/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate52.errors = [{instancePath:instancePath+"/credentials/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid8 = _errs28 === errors;
+if(!valid8){
+break;
+}
+}
+}
+else {
+validate52.errors = [{instancePath:instancePath+"/credentials",schemaPath:"#/properties/credentials/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs25 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -3872,13 +4236,169 @@ validate52.errors = vErrors;
 return errors === 0;
 }
 
-export const NotificationsReplace_body = validate53;
-const schema104 = {"description":"Notification settings of a person. Stored as the preference `notifications`.","type":"object","properties":{"channels":{"description":"Channels by kind of notification.","$ref":"spec://protocol/#/$defs/NotificationChannels","default":{}},"quietHours":{"$ref":"spec://protocol/#/$defs/QuietHours"},"timeZone":{"description":"Time zone of the quiet hours.","$ref":"spec://protocol/#/$defs/TimeZone","default":"UTC"},"webhookUrl":{"description":"URL that receives a `WebhookNotification` for each notification, for example an incoming webhook of a chat. Addresses in private networks\nfail, unless the operator permits them.","type":"string","maxLength":2048,"pattern":"^https?://"}},"required":[],"$id":"spec://export/NotificationsReplace_body"};
-const schema117 = {"description":"Name of a time zone in the IANA database, for example `Europe/Vienna`.","type":"string","maxLength":64,"pattern":"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"};
-const schema105 = {"description":"Channels of each kind of notification. A kind that is missing has its default: all channels, and for `turnEnded` none.","type":"object","properties":{"request":{"description":"An agent waits for an answer or a permission.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"turnEnded":{"description":"A turn of the person ended while nobody had the session open.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"jobDead":{"description":"A job failed permanently.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"webhookDisabled":{"description":"A webhook was disabled.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"automationFailed":{"description":"A run of an automation failed.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"budgetExceeded":{"description":"A soft limit of the budget was exceeded.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"approval":{"description":"An automation waits for a decision.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"report":{"description":"An automation reports a result.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4}},"required":[]};
-const schema106 = {"description":"Way to reach a person.","type":"string","enum":["inbox","email","push","webhook"]};
+export const MeUpdatePreferences_body = validate53;
+const schema112 = {"description":"Request body for changing the caller's preferences.","type":"object","properties":{"preferences":{"description":"New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.","type":"object","additionalProperties":true}},"required":["preferences"],"$id":"spec://export/MeUpdatePreferences_body"};
+
+function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/MeUpdatePreferences_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.preferences === undefined) && (missing0 = "preferences")){
+validate53.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.preferences !== undefined){
+let data0 = data.preferences;
+const _errs1 = errors;
+if(errors === _errs1){
+if(data0 && typeof data0 == "object" && !Array.isArray(data0)){
+}
+else {
+validate53.errors = [{instancePath:instancePath+"/preferences",schemaPath:"#/properties/preferences/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate53.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate53.errors = vErrors;
+return errors === 0;
+}
+
+export const MeWriteDevice_body = validate54;
+const schema113 = {"description":"Request body for creating or replacing a device.","type":"object","properties":{"name":{"description":"Display name.","type":"string","minLength":1,"maxLength":200},"platform":{"description":"Platform of the device, for example `ios` or `web`.","type":"string","maxLength":64},"pushToken":{"description":"Push notification token.","type":"string","maxLength":4096},"capabilities":{"description":"Capabilities of the device, defined by the client.","type":"object","additionalProperties":true,"x-max-json-bytes":16384}},"required":["name"],"$id":"spec://export/MeWriteDevice_body"};
 
 function validate54(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/MeWriteDevice_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+validate54.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 200 && func2(data0) > 200){
+validate54.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate54.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate54.errors = [{instancePath:instancePath+"/name",schemaPath:"#/properties/name/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.platform !== undefined){
+let data1 = data.platform;
+const _errs3 = errors;
+if(errors === _errs3){
+if(typeof data1 === "string"){
+if(data1.length > 64 && func2(data1) > 64){
+validate54.errors = [{instancePath:instancePath+"/platform",schemaPath:"#/properties/platform/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+}
+else {
+validate54.errors = [{instancePath:instancePath+"/platform",schemaPath:"#/properties/platform/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.pushToken !== undefined){
+let data2 = data.pushToken;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data2 === "string"){
+if(data2.length > 4096 && func2(data2) > 4096){
+validate54.errors = [{instancePath:instancePath+"/pushToken",schemaPath:"#/properties/pushToken/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+}
+else {
+validate54.errors = [{instancePath:instancePath+"/pushToken",schemaPath:"#/properties/pushToken/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.capabilities !== undefined){
+let data3 = data.capabilities;
+const _errs7 = errors;
+if(func13(data3) > 16384){
+validate54.errors = [{instancePath:instancePath+"/capabilities",schemaPath:"#/properties/capabilities/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+return false;
+}
+if(errors === _errs7){
+if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
+}
+else {
+validate54.errors = [{instancePath:instancePath+"/capabilities",schemaPath:"#/properties/capabilities/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate54.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate54.errors = vErrors;
+return errors === 0;
+}
+
+export const NotificationsReplace_body = validate55;
+const schema114 = {"description":"Notification settings of a person. Stored as the preference `notifications`.","type":"object","properties":{"channels":{"description":"Channels by kind of notification.","$ref":"spec://protocol/#/$defs/NotificationChannels","default":{}},"quietHours":{"$ref":"spec://protocol/#/$defs/QuietHours"},"timeZone":{"description":"Time zone of the quiet hours.","$ref":"spec://protocol/#/$defs/TimeZone","default":"UTC"},"webhookUrl":{"description":"URL that receives a `WebhookNotification` for each notification, for example an incoming webhook of a chat. Addresses in private networks\nfail, unless the operator permits them.","type":"string","maxLength":2048,"pattern":"^https?://"}},"required":[],"$id":"spec://export/NotificationsReplace_body"};
+const schema127 = {"description":"Name of a time zone in the IANA database, for example `Europe/Vienna`.","type":"string","maxLength":64,"pattern":"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"};
+const schema115 = {"description":"Channels of each kind of notification. A kind that is missing has its default: all channels, and for `turnEnded` none.","type":"object","properties":{"request":{"description":"An agent waits for an answer or a permission.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"turnEnded":{"description":"A turn of the person ended while nobody had the session open.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"jobDead":{"description":"A job failed permanently.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"webhookDisabled":{"description":"A webhook was disabled.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"automationFailed":{"description":"A run of an automation failed.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"budgetExceeded":{"description":"A soft limit of the budget was exceeded.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"approval":{"description":"An automation waits for a decision.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4},"report":{"description":"An automation reports a result.","type":"array","items":{"$ref":"spec://protocol/#/$defs/NotificationChannel"},"maxItems":4}},"required":[]};
+const schema116 = {"description":"Way to reach a person.","type":"string","enum":["inbox","email","push","webhook"]};
+
+function validate56(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -3889,7 +4409,7 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(Array.isArray(data0)){
 if(data0.length > 4){
-validate54.errors = [{instancePath:instancePath+"/request",schemaPath:"#/properties/request/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate56.errors = [{instancePath:instancePath+"/request",schemaPath:"#/properties/request/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -3899,11 +4419,11 @@ for(let i0=0; i0<len0; i0++){
 let data1 = data0[i0];
 const _errs3 = errors;
 if(typeof data1 !== "string"){
-validate54.errors = [{instancePath:instancePath+"/request/" + i0,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate56.errors = [{instancePath:instancePath+"/request/" + i0,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data1 === "inbox") || (data1 === "email")) || (data1 === "push")) || (data1 === "webhook"))){
-validate54.errors = [{instancePath:instancePath+"/request/" + i0,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema106.enum},message:"must be equal to one of the allowed values"}];
+validate56.errors = [{instancePath:instancePath+"/request/" + i0,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema116.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid1 = _errs3 === errors;
@@ -3914,7 +4434,7 @@ break;
 }
 }
 else {
-validate54.errors = [{instancePath:instancePath+"/request",schemaPath:"#/properties/request/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate56.errors = [{instancePath:instancePath+"/request",schemaPath:"#/properties/request/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -3930,7 +4450,7 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(Array.isArray(data2)){
 if(data2.length > 4){
-validate54.errors = [{instancePath:instancePath+"/turnEnded",schemaPath:"#/properties/turnEnded/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate56.errors = [{instancePath:instancePath+"/turnEnded",schemaPath:"#/properties/turnEnded/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -3940,11 +4460,11 @@ for(let i1=0; i1<len1; i1++){
 let data3 = data2[i1];
 const _errs8 = errors;
 if(typeof data3 !== "string"){
-validate54.errors = [{instancePath:instancePath+"/turnEnded/" + i1,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate56.errors = [{instancePath:instancePath+"/turnEnded/" + i1,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data3 === "inbox") || (data3 === "email")) || (data3 === "push")) || (data3 === "webhook"))){
-validate54.errors = [{instancePath:instancePath+"/turnEnded/" + i1,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema106.enum},message:"must be equal to one of the allowed values"}];
+validate56.errors = [{instancePath:instancePath+"/turnEnded/" + i1,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema116.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid3 = _errs8 === errors;
@@ -3955,7 +4475,7 @@ break;
 }
 }
 else {
-validate54.errors = [{instancePath:instancePath+"/turnEnded",schemaPath:"#/properties/turnEnded/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate56.errors = [{instancePath:instancePath+"/turnEnded",schemaPath:"#/properties/turnEnded/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -3971,7 +4491,7 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(Array.isArray(data4)){
 if(data4.length > 4){
-validate54.errors = [{instancePath:instancePath+"/jobDead",schemaPath:"#/properties/jobDead/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate56.errors = [{instancePath:instancePath+"/jobDead",schemaPath:"#/properties/jobDead/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -3981,11 +4501,11 @@ for(let i2=0; i2<len2; i2++){
 let data5 = data4[i2];
 const _errs13 = errors;
 if(typeof data5 !== "string"){
-validate54.errors = [{instancePath:instancePath+"/jobDead/" + i2,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate56.errors = [{instancePath:instancePath+"/jobDead/" + i2,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data5 === "inbox") || (data5 === "email")) || (data5 === "push")) || (data5 === "webhook"))){
-validate54.errors = [{instancePath:instancePath+"/jobDead/" + i2,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema106.enum},message:"must be equal to one of the allowed values"}];
+validate56.errors = [{instancePath:instancePath+"/jobDead/" + i2,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema116.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid5 = _errs13 === errors;
@@ -3996,7 +4516,7 @@ break;
 }
 }
 else {
-validate54.errors = [{instancePath:instancePath+"/jobDead",schemaPath:"#/properties/jobDead/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate56.errors = [{instancePath:instancePath+"/jobDead",schemaPath:"#/properties/jobDead/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -4012,7 +4532,7 @@ const _errs16 = errors;
 if(errors === _errs16){
 if(Array.isArray(data6)){
 if(data6.length > 4){
-validate54.errors = [{instancePath:instancePath+"/webhookDisabled",schemaPath:"#/properties/webhookDisabled/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate56.errors = [{instancePath:instancePath+"/webhookDisabled",schemaPath:"#/properties/webhookDisabled/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -4022,11 +4542,11 @@ for(let i3=0; i3<len3; i3++){
 let data7 = data6[i3];
 const _errs18 = errors;
 if(typeof data7 !== "string"){
-validate54.errors = [{instancePath:instancePath+"/webhookDisabled/" + i3,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate56.errors = [{instancePath:instancePath+"/webhookDisabled/" + i3,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data7 === "inbox") || (data7 === "email")) || (data7 === "push")) || (data7 === "webhook"))){
-validate54.errors = [{instancePath:instancePath+"/webhookDisabled/" + i3,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema106.enum},message:"must be equal to one of the allowed values"}];
+validate56.errors = [{instancePath:instancePath+"/webhookDisabled/" + i3,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema116.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid7 = _errs18 === errors;
@@ -4037,7 +4557,7 @@ break;
 }
 }
 else {
-validate54.errors = [{instancePath:instancePath+"/webhookDisabled",schemaPath:"#/properties/webhookDisabled/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate56.errors = [{instancePath:instancePath+"/webhookDisabled",schemaPath:"#/properties/webhookDisabled/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -4053,7 +4573,7 @@ const _errs21 = errors;
 if(errors === _errs21){
 if(Array.isArray(data8)){
 if(data8.length > 4){
-validate54.errors = [{instancePath:instancePath+"/automationFailed",schemaPath:"#/properties/automationFailed/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate56.errors = [{instancePath:instancePath+"/automationFailed",schemaPath:"#/properties/automationFailed/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -4063,11 +4583,11 @@ for(let i4=0; i4<len4; i4++){
 let data9 = data8[i4];
 const _errs23 = errors;
 if(typeof data9 !== "string"){
-validate54.errors = [{instancePath:instancePath+"/automationFailed/" + i4,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate56.errors = [{instancePath:instancePath+"/automationFailed/" + i4,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data9 === "inbox") || (data9 === "email")) || (data9 === "push")) || (data9 === "webhook"))){
-validate54.errors = [{instancePath:instancePath+"/automationFailed/" + i4,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema106.enum},message:"must be equal to one of the allowed values"}];
+validate56.errors = [{instancePath:instancePath+"/automationFailed/" + i4,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema116.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid9 = _errs23 === errors;
@@ -4078,7 +4598,7 @@ break;
 }
 }
 else {
-validate54.errors = [{instancePath:instancePath+"/automationFailed",schemaPath:"#/properties/automationFailed/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate56.errors = [{instancePath:instancePath+"/automationFailed",schemaPath:"#/properties/automationFailed/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -4094,7 +4614,7 @@ const _errs26 = errors;
 if(errors === _errs26){
 if(Array.isArray(data10)){
 if(data10.length > 4){
-validate54.errors = [{instancePath:instancePath+"/budgetExceeded",schemaPath:"#/properties/budgetExceeded/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate56.errors = [{instancePath:instancePath+"/budgetExceeded",schemaPath:"#/properties/budgetExceeded/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -4104,11 +4624,11 @@ for(let i5=0; i5<len5; i5++){
 let data11 = data10[i5];
 const _errs28 = errors;
 if(typeof data11 !== "string"){
-validate54.errors = [{instancePath:instancePath+"/budgetExceeded/" + i5,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate56.errors = [{instancePath:instancePath+"/budgetExceeded/" + i5,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data11 === "inbox") || (data11 === "email")) || (data11 === "push")) || (data11 === "webhook"))){
-validate54.errors = [{instancePath:instancePath+"/budgetExceeded/" + i5,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema106.enum},message:"must be equal to one of the allowed values"}];
+validate56.errors = [{instancePath:instancePath+"/budgetExceeded/" + i5,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema116.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid11 = _errs28 === errors;
@@ -4119,7 +4639,7 @@ break;
 }
 }
 else {
-validate54.errors = [{instancePath:instancePath+"/budgetExceeded",schemaPath:"#/properties/budgetExceeded/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate56.errors = [{instancePath:instancePath+"/budgetExceeded",schemaPath:"#/properties/budgetExceeded/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -4135,7 +4655,7 @@ const _errs31 = errors;
 if(errors === _errs31){
 if(Array.isArray(data12)){
 if(data12.length > 4){
-validate54.errors = [{instancePath:instancePath+"/approval",schemaPath:"#/properties/approval/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate56.errors = [{instancePath:instancePath+"/approval",schemaPath:"#/properties/approval/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -4145,11 +4665,11 @@ for(let i6=0; i6<len6; i6++){
 let data13 = data12[i6];
 const _errs33 = errors;
 if(typeof data13 !== "string"){
-validate54.errors = [{instancePath:instancePath+"/approval/" + i6,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate56.errors = [{instancePath:instancePath+"/approval/" + i6,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data13 === "inbox") || (data13 === "email")) || (data13 === "push")) || (data13 === "webhook"))){
-validate54.errors = [{instancePath:instancePath+"/approval/" + i6,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema106.enum},message:"must be equal to one of the allowed values"}];
+validate56.errors = [{instancePath:instancePath+"/approval/" + i6,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema116.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid13 = _errs33 === errors;
@@ -4160,7 +4680,7 @@ break;
 }
 }
 else {
-validate54.errors = [{instancePath:instancePath+"/approval",schemaPath:"#/properties/approval/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate56.errors = [{instancePath:instancePath+"/approval",schemaPath:"#/properties/approval/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -4176,7 +4696,7 @@ const _errs36 = errors;
 if(errors === _errs36){
 if(Array.isArray(data14)){
 if(data14.length > 4){
-validate54.errors = [{instancePath:instancePath+"/report",schemaPath:"#/properties/report/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
+validate56.errors = [{instancePath:instancePath+"/report",schemaPath:"#/properties/report/maxItems",keyword:"maxItems",params:{limit: 4},message:"must NOT have more than 4 items"}];
 return false;
 }
 else {
@@ -4186,11 +4706,11 @@ for(let i7=0; i7<len7; i7++){
 let data15 = data14[i7];
 const _errs38 = errors;
 if(typeof data15 !== "string"){
-validate54.errors = [{instancePath:instancePath+"/report/" + i7,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate56.errors = [{instancePath:instancePath+"/report/" + i7,schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((((data15 === "inbox") || (data15 === "email")) || (data15 === "push")) || (data15 === "webhook"))){
-validate54.errors = [{instancePath:instancePath+"/report/" + i7,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema106.enum},message:"must be equal to one of the allowed values"}];
+validate56.errors = [{instancePath:instancePath+"/report/" + i7,schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema116.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid15 = _errs38 === errors;
@@ -4201,7 +4721,7 @@ break;
 }
 }
 else {
-validate54.errors = [{instancePath:instancePath+"/report",schemaPath:"#/properties/report/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate56.errors = [{instancePath:instancePath+"/report",schemaPath:"#/properties/report/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -4219,19 +4739,19 @@ var valid0 = true;
 }
 }
 else {
-validate54.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate56.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate54.errors = vErrors;
+validate56.errors = vErrors;
 return errors === 0;
 }
 
-const schema114 = {"description":"Hours in which emails, push messages and webhooks wait. The inbox is always up to date.","type":"object","properties":{"from":{"description":"Start time, in the time zone of the settings.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"exceptRequests":{"description":"Whether requests of agents and approvals are sent nevertheless.","type":"boolean","default":false}},"required":["from","to"]};
-const schema115 = {"description":"Time of a day, for example `22:00`.","type":"string","pattern":"^([01]\\d|2[0-3]):[0-5]\\d$"};
-const pattern24 = new RegExp("^([01]\\d|2[0-3]):[0-5]\\d$", "");
+const schema124 = {"description":"Hours in which emails, push messages and webhooks wait. The inbox is always up to date.","type":"object","properties":{"from":{"description":"Start time, in the time zone of the settings.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"exceptRequests":{"description":"Whether requests of agents and approvals are sent nevertheless.","type":"boolean","default":false}},"required":["from","to"]};
+const schema125 = {"description":"Time of a day, for example `22:00`.","type":"string","pattern":"^([01]\\d|2[0-3]):[0-5]\\d$"};
+const pattern29 = new RegExp("^([01]\\d|2[0-3]):[0-5]\\d$", "");
 
-function validate56(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate58(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -4241,7 +4761,7 @@ data.exceptRequests = false;
 }
 let missing0;
 if(((data.from === undefined) && (missing0 = "from")) || ((data.to === undefined) && (missing0 = "to"))){
-validate56.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate58.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -4251,13 +4771,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern24.test(data0)){
-validate56.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
+if(!pattern29.test(data0)){
+validate58.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
 return false;
 }
 }
 else {
-validate56.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate58.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4273,13 +4793,13 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern24.test(data1)){
-validate56.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
+if(!pattern29.test(data1)){
+validate58.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
 return false;
 }
 }
 else {
-validate56.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate58.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4291,143 +4811,10 @@ var valid0 = true;
 if(valid0){
 const _errs7 = errors;
 if(typeof data.exceptRequests !== "boolean"){
-validate56.errors = [{instancePath:instancePath+"/exceptRequests",schemaPath:"#/properties/exceptRequests/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate58.errors = [{instancePath:instancePath+"/exceptRequests",schemaPath:"#/properties/exceptRequests/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs7 === errors;
-}
-}
-}
-}
-else {
-validate56.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate56.errors = vErrors;
-return errors === 0;
-}
-
-const pattern26 = new RegExp("^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$", "");
-const pattern27 = new RegExp("^https?://", "");
-
-function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/NotificationsReplace_body" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.channels === undefined){
-data.channels = {};
-}
-if(data.timeZone === undefined){
-data.timeZone = "UTC";
-}
-const _errs1 = errors;
-if(!(validate54(data.channels, {instancePath:instancePath+"/channels",parentData:data,parentDataProperty:"channels",rootData}))){
-vErrors = vErrors === null ? validate54.errors : vErrors.concat(validate54.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs1 === errors;
-if(valid0){
-if(data.quietHours !== undefined){
-const _errs2 = errors;
-if(!(validate56(data.quietHours, {instancePath:instancePath+"/quietHours",parentData:data,parentDataProperty:"quietHours",rootData}))){
-vErrors = vErrors === null ? validate56.errors : vErrors.concat(validate56.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs2 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data2 = data.timeZone;
-const _errs3 = errors;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data2 === "string"){
-if(!pattern26.test(data2)){
-validate53.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
-return false;
-}
-else {
-if(data2.length > 64 && func2(data2) > 64){
-validate53.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-}
-}
-else {
-validate53.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-if(valid0){
-if(data.webhookUrl !== undefined){
-let data3 = data.webhookUrl;
-const _errs6 = errors;
-if(errors === _errs6){
-if(typeof data3 === "string"){
-if(!pattern27.test(data3)){
-validate53.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://"},message:"must match pattern \""+"^https?://"+"\""}];
-return false;
-}
-else {
-if(data3.length > 2048 && func2(data3) > 2048){
-validate53.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
-return false;
-}
-}
-}
-else {
-validate53.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-validate53.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate53.errors = vErrors;
-return errors === 0;
-}
-
-export const NotificationsTest_body = validate58;
-const schema118 = {"description":"Request body for a test.","type":"object","properties":{"channel":{"$ref":"spec://protocol/#/$defs/NotificationChannel"}},"required":["channel"],"$id":"spec://export/NotificationsTest_body"};
-
-function validate58(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/NotificationsTest_body" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.channel === undefined) && (missing0 = "channel")){
-validate58.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.channel !== undefined){
-let data0 = data.channel;
-if(typeof data0 !== "string"){
-validate58.errors = [{instancePath:instancePath+"/channel",schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!((((data0 === "inbox") || (data0 === "email")) || (data0 === "push")) || (data0 === "webhook"))){
-validate58.errors = [{instancePath:instancePath+"/channel",schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema106.enum},message:"must be equal to one of the allowed values"}];
-return false;
 }
 }
 }
@@ -4441,10 +4828,143 @@ validate58.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantSettingsUpdate_body = validate59;
-const schema120 = {"description":"Request body for changing the tenant's settings.","type":"object","properties":{"settings":{"description":"New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.","type":"object","additionalProperties":true}},"required":["settings"],"$id":"spec://export/TenantSettingsUpdate_body"};
+const pattern31 = new RegExp("^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$", "");
+const pattern32 = new RegExp("^https?://", "");
 
-function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/NotificationsReplace_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.channels === undefined){
+data.channels = {};
+}
+if(data.timeZone === undefined){
+data.timeZone = "UTC";
+}
+const _errs1 = errors;
+if(!(validate56(data.channels, {instancePath:instancePath+"/channels",parentData:data,parentDataProperty:"channels",rootData}))){
+vErrors = vErrors === null ? validate56.errors : vErrors.concat(validate56.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.quietHours !== undefined){
+const _errs2 = errors;
+if(!(validate58(data.quietHours, {instancePath:instancePath+"/quietHours",parentData:data,parentDataProperty:"quietHours",rootData}))){
+vErrors = vErrors === null ? validate58.errors : vErrors.concat(validate58.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data2 = data.timeZone;
+const _errs3 = errors;
+const _errs4 = errors;
+if(errors === _errs4){
+if(typeof data2 === "string"){
+if(!pattern31.test(data2)){
+validate55.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
+return false;
+}
+else {
+if(data2.length > 64 && func2(data2) > 64){
+validate55.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+}
+}
+else {
+validate55.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs3 === errors;
+if(valid0){
+if(data.webhookUrl !== undefined){
+let data3 = data.webhookUrl;
+const _errs6 = errors;
+if(errors === _errs6){
+if(typeof data3 === "string"){
+if(!pattern32.test(data3)){
+validate55.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://"},message:"must match pattern \""+"^https?://"+"\""}];
+return false;
+}
+else {
+if(data3.length > 2048 && func2(data3) > 2048){
+validate55.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
+return false;
+}
+}
+}
+else {
+validate55.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate55.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate55.errors = vErrors;
+return errors === 0;
+}
+
+export const NotificationsTest_body = validate60;
+const schema128 = {"description":"Request body for a test.","type":"object","properties":{"channel":{"$ref":"spec://protocol/#/$defs/NotificationChannel"}},"required":["channel"],"$id":"spec://export/NotificationsTest_body"};
+
+function validate60(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/NotificationsTest_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.channel === undefined) && (missing0 = "channel")){
+validate60.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.channel !== undefined){
+let data0 = data.channel;
+if(typeof data0 !== "string"){
+validate60.errors = [{instancePath:instancePath+"/channel",schemaPath:"spec://protocol/#/$defs/NotificationChannel/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((data0 === "inbox") || (data0 === "email")) || (data0 === "push")) || (data0 === "webhook"))){
+validate60.errors = [{instancePath:instancePath+"/channel",schemaPath:"spec://protocol/#/$defs/NotificationChannel/enum",keyword:"enum",params:{allowedValues: schema116.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+}
+}
+}
+else {
+validate60.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate60.errors = vErrors;
+return errors === 0;
+}
+
+export const TenantSettingsUpdate_body = validate61;
+const schema130 = {"description":"Request body for changing the tenant's settings.","type":"object","properties":{"settings":{"description":"New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.","type":"object","additionalProperties":true}},"required":["settings"],"$id":"spec://export/TenantSettingsUpdate_body"};
+
+function validate61(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantSettingsUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -4452,7 +4972,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.settings === undefined) && (missing0 = "settings")){
-validate59.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate61.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -4463,7 +4983,7 @@ if(errors === _errs1){
 if(data0 && typeof data0 == "object" && !Array.isArray(data0)){
 }
 else {
-validate59.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate61.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -4471,26 +4991,26 @@ return false;
 }
 }
 else {
-validate59.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate61.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate59.errors = vErrors;
+validate61.errors = vErrors;
 return errors === 0;
 }
 
-export const ProjectsCreate_body = validate60;
-const schema121 = {"description":"Request body for creating a project.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"Description of the project.","type":"string","maxLength":2000,"default":""},"metadata":{"description":"Custom data of the client. The gateway only stores it. Empty by default.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"agentType":{"description":"Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"repository":{"description":"Repository of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/RepositoryReference"},"source":{"description":"Registered repository of new sessions, unless they name another one. Excludes `repository`.","$ref":"spec://protocol/#/$defs/SourceReference"},"settings":{"description":"Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768}},"required":["name"],"$id":"spec://export/ProjectsCreate_body"};
-const schema122 = {"description":"Display name of a project.","type":"string","minLength":1,"maxLength":200};
+export const ProjectsCreate_body = validate62;
+const schema131 = {"description":"Request body for creating a project.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"Description of the project.","type":"string","maxLength":2000,"default":""},"metadata":{"description":"Custom data of the client. The gateway only stores it. Empty by default.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"agentType":{"description":"Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"repository":{"description":"Repository of new sessions, unless they name another one.","$ref":"spec://protocol/#/$defs/RepositoryReference"},"source":{"description":"Registered repository of new sessions, unless they name another one. Excludes `repository`.","$ref":"spec://protocol/#/$defs/SourceReference"},"settings":{"description":"Mode, model and other options of new sessions, unless they choose other values, or another agent than the project names.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768}},"required":["name"],"$id":"spec://export/ProjectsCreate_body"};
+const schema132 = {"description":"Display name of a project.","type":"string","minLength":1,"maxLength":200};
 
-function validate61(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate63(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.owner === undefined) && (missing0 = "owner")) || ((data.name === undefined) && (missing0 = "name"))){
-validate61.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate63.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -4501,24 +5021,24 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern2.test(data0)){
-validate61.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+validate63.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func2(data0) > 100){
-validate61.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate63.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate61.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate63.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate61.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate63.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4535,24 +5055,24 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern3.test(data1)){
-validate61.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
+validate63.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 100 && func2(data1) > 100){
-validate61.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate63.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate61.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate63.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate61.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate63.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4569,102 +5089,16 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern4.test(data2)){
-validate61.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
-return false;
-}
-else {
-if(data2.length > 250 && func2(data2) > 250){
-validate61.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
-return false;
-}
-else {
-if(data2.length < 1){
-validate61.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate61.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs7 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-validate61.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate61.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate63(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.includeUncommitted === undefined){
-data.includeUncommitted = false;
-}
-let missing0;
-if((data.repositoryId === undefined) && (missing0 = "repositoryId")){
-validate63.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.repositoryId !== undefined){
-let data0 = data.repositoryId;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string"){
-func4(data0, data, "repositoryId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern1.test(data0)){
-validate63.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-else {
-validate63.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.ref !== undefined){
-let data1 = data.ref;
-const _errs4 = errors;
-const _errs5 = errors;
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(!pattern4.test(data1)){
 validate63.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
 return false;
 }
 else {
-if(data1.length > 250 && func2(data1) > 250){
+if(data2.length > 250 && func2(data2) > 250){
 validate63.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data1.length < 1){
+if(data2.length < 1){
 validate63.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -4676,18 +5110,11 @@ validate63.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protoc
 return false;
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = _errs7 === errors;
 }
 else {
 var valid0 = true;
 }
-if(valid0){
-const _errs7 = errors;
-if(typeof data.includeUncommitted !== "boolean"){
-validate63.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid0 = _errs7 === errors;
 }
 }
 }
@@ -4707,24 +5134,117 @@ let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.includeUncommitted === undefined){
+data.includeUncommitted = false;
+}
+let missing0;
+if((data.repositoryId === undefined) && (missing0 = "repositoryId")){
+validate65.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.repositoryId !== undefined){
+let data0 = data.repositoryId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func4(data0, data, "repositoryId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern1.test(data0)){
+validate65.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate65.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ref !== undefined){
+let data1 = data.ref;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern4.test(data1)){
+validate65.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+return false;
+}
+else {
+if(data1.length > 250 && func2(data1) > 250){
+validate65.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate65.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate65.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs7 = errors;
+if(typeof data.includeUncommitted !== "boolean"){
+validate65.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+}
+}
+}
+else {
+validate65.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate65.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate67(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.modeId !== undefined){
 let data0 = data.modeId;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 256 && func2(data0) > 256){
-validate65.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate67.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate65.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate67.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate65.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate67.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4796,7 +5316,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate65.errors = vErrors;
+validate67.errors = vErrors;
 return false;
 }
 else {
@@ -4817,7 +5337,7 @@ break;
 }
 }
 else {
-validate65.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate67.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -4829,16 +5349,16 @@ var valid0 = true;
 }
 }
 else {
-validate65.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate67.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate65.errors = vErrors;
+validate67.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate60(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate62(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ProjectsCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -4849,7 +5369,7 @@ data.description = "";
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate60.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate62.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -4860,18 +5380,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate60.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate62.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate60.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate62.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate60.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate62.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4886,12 +5406,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 2000 && func2(data1) > 2000){
-validate60.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate62.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate60.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate62.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4901,14 +5421,14 @@ if(data.metadata !== undefined){
 let data2 = data.metadata;
 const _errs6 = errors;
 if(func13(data2) > 16384){
-validate60.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+validate62.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
 if(errors === _errs6){
 if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
 }
 else {
-validate60.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate62.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -4925,24 +5445,24 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
-validate60.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate62.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 64 && func2(data3) > 64){
-validate60.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate62.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate60.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate62.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate60.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate62.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4954,8 +5474,8 @@ var valid0 = true;
 if(valid0){
 if(data.repository !== undefined){
 const _errs12 = errors;
-if(!(validate61(data.repository, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
-vErrors = vErrors === null ? validate61.errors : vErrors.concat(validate61.errors);
+if(!(validate63(data.repository, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
+vErrors = vErrors === null ? validate63.errors : vErrors.concat(validate63.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs12 === errors;
@@ -4966,8 +5486,8 @@ var valid0 = true;
 if(valid0){
 if(data.source !== undefined){
 const _errs13 = errors;
-if(!(validate63(data.source, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
-vErrors = vErrors === null ? validate63.errors : vErrors.concat(validate63.errors);
+if(!(validate65(data.source, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
+vErrors = vErrors === null ? validate65.errors : vErrors.concat(validate65.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs13 === errors;
@@ -4979,13 +5499,13 @@ if(valid0){
 if(data.settings !== undefined){
 let data6 = data.settings;
 const _errs14 = errors;
-if(!(validate65(data6, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
-vErrors = vErrors === null ? validate65.errors : vErrors.concat(validate65.errors);
+if(!(validate67(data6, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate67.errors : vErrors.concat(validate67.errors);
 errors = vErrors.length;
 }
 else {
 if(func13(data6) > 32768){
-validate60.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
+validate62.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
 }
@@ -5003,25 +5523,25 @@ var valid0 = true;
 }
 }
 else {
-validate60.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate62.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate60.errors = vErrors;
+validate62.errors = vErrors;
 return errors === 0;
 }
 
-export const ProjectsUpdate_body = validate67;
-const schema133 = {"description":"Request body for changing a project. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"New description of the project.","type":"string","maxLength":2000},"metadata":{"description":"Custom data of the client. Replaces the previous data as a whole.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"agentType":{"description":"New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentType"},{"type":"null"}]},"repository":{"description":"New repository of new sessions; null for none.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"description":"New registered repository of new sessions; null for none. Setting this or `repository` removes the other one.","if":{"type":"null"},"else":{"$ref":"spec://protocol/#/$defs/SourceReference"}},"settings":{"description":"New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole.","anyOf":[{"$ref":"spec://protocol/#/$defs/SettingValues"},{"type":"null"}],"x-max-json-bytes":32768}},"required":[],"$id":"spec://export/ProjectsUpdate_body"};
+export const ProjectsUpdate_body = validate69;
+const schema143 = {"description":"Request body for changing a project. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ProjectName"},"description":{"description":"New description of the project.","type":"string","maxLength":2000},"metadata":{"description":"Custom data of the client. Replaces the previous data as a whole.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"agentType":{"description":"New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentType"},{"type":"null"}]},"repository":{"description":"New repository of new sessions; null for none.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"description":"New registered repository of new sessions; null for none. Setting this or `repository` removes the other one.","if":{"type":"null"},"else":{"$ref":"spec://protocol/#/$defs/SourceReference"}},"settings":{"description":"New mode, model and other options of new sessions; null for none. Replaces the previous ones as a whole.","anyOf":[{"$ref":"spec://protocol/#/$defs/SettingValues"},{"type":"null"}],"x-max-json-bytes":32768}},"required":[],"$id":"spec://export/ProjectsUpdate_body"};
 
-function validate68(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate70(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.owner === undefined) && (missing0 = "owner")) || ((data.name === undefined) && (missing0 = "name"))){
-validate68.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate70.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -5032,24 +5552,24 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern2.test(data0)){
-validate68.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+validate70.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func2(data0) > 100){
-validate68.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate70.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate68.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate70.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate70.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5066,24 +5586,24 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern3.test(data1)){
-validate68.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
+validate70.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 100 && func2(data1) > 100){
-validate68.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate70.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate68.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate70.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate68.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate70.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5100,102 +5620,16 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern4.test(data2)){
-validate68.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
-return false;
-}
-else {
-if(data2.length > 250 && func2(data2) > 250){
-validate68.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
-return false;
-}
-else {
-if(data2.length < 1){
-validate68.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate68.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs7 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-validate68.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate68.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate70(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.includeUncommitted === undefined){
-data.includeUncommitted = false;
-}
-let missing0;
-if((data.repositoryId === undefined) && (missing0 = "repositoryId")){
-validate70.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.repositoryId !== undefined){
-let data0 = data.repositoryId;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string"){
-func4(data0, data, "repositoryId");
-}
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern1.test(data0)){
-validate70.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-else {
-validate70.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.ref !== undefined){
-let data1 = data.ref;
-const _errs4 = errors;
-const _errs5 = errors;
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(!pattern4.test(data1)){
 validate70.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
 return false;
 }
 else {
-if(data1.length > 250 && func2(data1) > 250){
+if(data2.length > 250 && func2(data2) > 250){
 validate70.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
-if(data1.length < 1){
+if(data2.length < 1){
 validate70.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -5207,18 +5641,11 @@ validate70.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protoc
 return false;
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = _errs7 === errors;
 }
 else {
 var valid0 = true;
 }
-if(valid0){
-const _errs7 = errors;
-if(typeof data.includeUncommitted !== "boolean"){
-validate70.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid0 = _errs7 === errors;
 }
 }
 }
@@ -5238,24 +5665,117 @@ let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.includeUncommitted === undefined){
+data.includeUncommitted = false;
+}
+let missing0;
+if((data.repositoryId === undefined) && (missing0 = "repositoryId")){
+validate72.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.repositoryId !== undefined){
+let data0 = data.repositoryId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func4(data0, data, "repositoryId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern1.test(data0)){
+validate72.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate72.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.ref !== undefined){
+let data1 = data.ref;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern4.test(data1)){
+validate72.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+return false;
+}
+else {
+if(data1.length > 250 && func2(data1) > 250){
+validate72.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate72.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate72.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs7 = errors;
+if(typeof data.includeUncommitted !== "boolean"){
+validate72.errors = [{instancePath:instancePath+"/includeUncommitted",schemaPath:"#/properties/includeUncommitted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs7 === errors;
+}
+}
+}
+}
+else {
+validate72.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate72.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate74(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.modeId !== undefined){
 let data0 = data.modeId;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
 if(data0.length > 256 && func2(data0) > 256){
-validate72.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate74.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate72.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate74.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate72.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate74.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5327,7 +5847,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate72.errors = vErrors;
+validate74.errors = vErrors;
 return false;
 }
 else {
@@ -5348,7 +5868,7 @@ break;
 }
 }
 else {
-validate72.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate74.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -5360,16 +5880,16 @@ var valid0 = true;
 }
 }
 else {
-validate72.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate74.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate72.errors = vErrors;
+validate74.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate67(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate69(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ProjectsUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -5382,18 +5902,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate67.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate69.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate67.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate69.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate67.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate69.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ProjectName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5409,12 +5929,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 2000 && func2(data1) > 2000){
-validate67.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate69.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate67.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate69.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5428,14 +5948,14 @@ if(data.metadata !== undefined){
 let data2 = data.metadata;
 const _errs6 = errors;
 if(func13(data2) > 16384){
-validate67.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+validate69.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
 if(errors === _errs6){
 if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
 }
 else {
-validate67.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate69.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -5526,7 +6046,7 @@ else {
 vErrors.push(err5);
 }
 errors++;
-validate67.errors = vErrors;
+validate69.errors = vErrors;
 return false;
 }
 else {
@@ -5552,8 +6072,8 @@ const _errs16 = errors;
 const _errs17 = errors;
 let valid4 = false;
 const _errs18 = errors;
-if(!(validate68(data4, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
-vErrors = vErrors === null ? validate68.errors : vErrors.concat(validate68.errors);
+if(!(validate70(data4, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
+vErrors = vErrors === null ? validate70.errors : vErrors.concat(validate70.errors);
 errors = vErrors.length;
 }
 var _valid1 = _errs18 === errors;
@@ -5582,7 +6102,7 @@ else {
 vErrors.push(err7);
 }
 errors++;
-validate67.errors = vErrors;
+validate69.errors = vErrors;
 return false;
 }
 else {
@@ -5630,8 +6150,8 @@ vErrors = null;
 }
 if(!_valid2){
 const _errs25 = errors;
-if(!(validate70(data5, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
-vErrors = vErrors === null ? validate70.errors : vErrors.concat(validate70.errors);
+if(!(validate72(data5, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
+vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
 errors = vErrors.length;
 }
 var _valid2 = _errs25 === errors;
@@ -5646,7 +6166,7 @@ else {
 vErrors.push(err9);
 }
 errors++;
-validate67.errors = vErrors;
+validate69.errors = vErrors;
 return false;
 }
 var valid0 = _errs21 === errors;
@@ -5661,8 +6181,8 @@ const _errs26 = errors;
 const _errs27 = errors;
 let valid6 = false;
 const _errs28 = errors;
-if(!(validate72(data6, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
-vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
+if(!(validate74(data6, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+vErrors = vErrors === null ? validate74.errors : vErrors.concat(validate74.errors);
 errors = vErrors.length;
 }
 var _valid3 = _errs28 === errors;
@@ -5691,7 +6211,7 @@ else {
 vErrors.push(err11);
 }
 errors++;
-validate67.errors = vErrors;
+validate69.errors = vErrors;
 return false;
 }
 else {
@@ -5705,7 +6225,7 @@ vErrors = null;
 }
 }
 if(func13(data6) > 32768){
-validate67.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
+validate69.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
 }
@@ -5722,33 +6242,33 @@ var valid0 = true;
 }
 }
 else {
-validate67.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate69.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate67.errors = vErrors;
+validate69.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsCreate_body = validate74;
-const schema145 = {"description":"Request body for creating a room.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":["id","name"],"$id":"spec://export/RoomsCreate_body"};
-const schema146 = {"description":"ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9._-]*$"};
-const schema147 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
-const schema148 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
-const schema149 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
-const schema150 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
-const schema155 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
-const pattern40 = new RegExp("^[a-z0-9._-]*$", "");
-const schema151 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
-const schema152 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
+export const RoomsCreate_body = validate76;
+const schema155 = {"description":"Request body for creating a room.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/RoomId"},"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; none by default.","$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":["id","name"],"$id":"spec://export/RoomsCreate_body"};
+const schema156 = {"description":"ID of a room, chosen by its creator and unique within the tenant. `.` and `..` are not allowed.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9._-]*$"};
+const schema157 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
+const schema158 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
+const schema159 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
+const schema160 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
+const schema165 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
+const pattern45 = new RegExp("^[a-z0-9._-]*$", "");
+const schema161 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
+const schema162 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
 
-function validate75(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate77(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 1000){
-validate75.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+validate77.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
 return false;
 }
 else {
@@ -5761,78 +6281,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func2(data0) > 255){
-validate75.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate77.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate75.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate77.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate75.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-if(!valid0){
-break;
-}
-}
-}
-}
-else {
-validate75.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-validate75.errors = vErrors;
-return errors === 0;
-}
-
-const schema153 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema154 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
-const pattern41 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
-
-function validate77(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(Array.isArray(data)){
-if(data.length > 100){
-validate77.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
-return false;
-}
-else {
-var valid0 = true;
-const len0 = data.length;
-for(let i0=0; i0<len0; i0++){
-let data0 = data[i0];
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern41.test(data0)){
-validate77.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func2(data0) > 64){
-validate77.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate77.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate77.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate77.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -5852,193 +6312,49 @@ validate77.errors = vErrors;
 return errors === 0;
 }
 
-const schema156 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
-const schema157 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
-const schema160 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
-
-function validate80(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.name === undefined) && (missing0 = "name")){
-validate80.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.name !== undefined){
-let data0 = data.name;
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern41.test(data0)){
-validate80.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func2(data0) > 64){
-validate80.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate80.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate80.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.description !== undefined){
-let data1 = data.description;
-const _errs4 = errors;
-const _errs5 = errors;
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(data1.length > 2000 && func2(data1) > 2000){
-validate80.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
-return false;
-}
-}
-else {
-validate80.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.schema !== undefined){
-let data2 = data.schema;
-const _errs7 = errors;
-if(func13(data2) > 16384){
-validate80.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
-return false;
-}
-if(errors === _errs7){
-if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
-}
-else {
-validate80.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs7 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.history !== undefined){
-let data3 = data.history;
-const _errs10 = errors;
-const _errs11 = errors;
-if(errors === _errs11){
-if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
-let missing1;
-if(((data3.enabled === undefined) && (missing1 = "enabled")) || ((data3.limit === undefined) && (missing1 = "limit"))){
-validate80.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
-return false;
-}
-else {
-if(data3.enabled !== undefined){
-const _errs13 = errors;
-if(typeof data3.enabled !== "boolean"){
-validate80.errors = [{instancePath:instancePath+"/history/enabled",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/enabled/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid4 = _errs13 === errors;
-}
-else {
-var valid4 = true;
-}
-if(valid4){
-if(data3.limit !== undefined){
-let data5 = data3.limit;
-const _errs15 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
-validate80.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs15){
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 > 100000 || isNaN(data5)){
-validate80.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000},message:"must be <= 100000"}];
-return false;
-}
-else {
-if(data5 < 1 || isNaN(data5)){
-validate80.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid4 = _errs15 === errors;
-}
-else {
-var valid4 = true;
-}
-}
-}
-}
-else {
-validate80.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-else {
-validate80.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate80.errors = vErrors;
-return errors === 0;
-}
-
+const schema163 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema164 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const pattern46 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
 
 function validate79(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
-if(data.length > 50){
-validate79.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+if(data.length > 100){
+validate79.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
 var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
 const _errs1 = errors;
-if(!(validate80(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate80.errors : vErrors.concat(validate80.errors);
-errors = vErrors.length;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern46.test(data0)){
+validate79.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func2(data0) > 64){
+validate79.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate79.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate79.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid0 = _errs1 === errors;
 if(!valid0){
@@ -6056,19 +6372,223 @@ validate79.errors = vErrors;
 return errors === 0;
 }
 
-const schema161 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
-const schema162 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
-const schema165 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
-const pattern45 = new RegExp("^[A-Za-z0-9._:/-]*$", "");
+const schema166 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
+const schema167 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
+const schema170 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
 
-function validate84(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate82(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.name === undefined) && (missing0 = "name")){
+validate82.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.name !== undefined){
+let data0 = data.name;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern46.test(data0)){
+validate82.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func2(data0) > 64){
+validate82.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate82.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate82.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.description !== undefined){
+let data1 = data.description;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(data1.length > 2000 && func2(data1) > 2000){
+validate82.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+return false;
+}
+}
+else {
+validate82.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.schema !== undefined){
+let data2 = data.schema;
+const _errs7 = errors;
+if(func13(data2) > 16384){
+validate82.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
+return false;
+}
+if(errors === _errs7){
+if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
+}
+else {
+validate82.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.history !== undefined){
+let data3 = data.history;
+const _errs10 = errors;
+const _errs11 = errors;
+if(errors === _errs11){
+if(data3 && typeof data3 == "object" && !Array.isArray(data3)){
+let missing1;
+if(((data3.enabled === undefined) && (missing1 = "enabled")) || ((data3.limit === undefined) && (missing1 = "limit"))){
+validate82.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/required",keyword:"required",params:{missingProperty: missing1},message:"must have required property '"+missing1+"'"}];
+return false;
+}
+else {
+if(data3.enabled !== undefined){
+const _errs13 = errors;
+if(typeof data3.enabled !== "boolean"){
+validate82.errors = [{instancePath:instancePath+"/history/enabled",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/enabled/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid4 = _errs13 === errors;
+}
+else {
+var valid4 = true;
+}
+if(valid4){
+if(data3.limit !== undefined){
+let data5 = data3.limit;
+const _errs15 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+validate82.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs15){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 > 100000 || isNaN(data5)){
+validate82.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100000},message:"must be <= 100000"}];
+return false;
+}
+else {
+if(data5 < 1 || isNaN(data5)){
+validate82.errors = [{instancePath:instancePath+"/history/limit",schemaPath:"spec://protocol/#/$defs/RoomHistory/properties/limit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid4 = _errs15 === errors;
+}
+else {
+var valid4 = true;
+}
+}
+}
+}
+else {
+validate82.errors = [{instancePath:instancePath+"/history",schemaPath:"spec://protocol/#/$defs/RoomHistory/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate82.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate82.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate81(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 50){
+validate81.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+const _errs1 = errors;
+if(!(validate82(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate82.errors : vErrors.concat(validate82.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate81.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate81.errors = vErrors;
+return errors === 0;
+}
+
+const schema171 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema172 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
+const schema175 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const pattern50 = new RegExp("^[A-Za-z0-9._:/-]*$", "");
+
+function validate86(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.agentType === undefined) && (missing0 = "agentType")) || ((data.events === undefined) && (missing0 = "events"))) || ((data.answerEvent === undefined) && (missing0 = "answerEvent"))){
-validate84.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate86.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6079,24 +6599,24 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern0.test(data0)){
-validate84.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate86.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func2(data0) > 64){
-validate84.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate86.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate84.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate86.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate84.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate86.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6112,12 +6632,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 20){
-validate84.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate86.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate84.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate86.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -6129,25 +6649,25 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern41.test(data2)){
-validate84.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
+if(!pattern46.test(data2)){
+validate86.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 64 && func2(data2) > 64){
-validate84.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate86.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate84.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate86.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate84.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate86.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6160,7 +6680,7 @@ break;
 }
 }
 else {
-validate84.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate86.errors = [{instancePath:instancePath+"/events",schemaPath:"#/properties/events/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -6176,25 +6696,25 @@ const _errs9 = errors;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
-if(!pattern45.test(data3)){
-validate84.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
+if(!pattern50.test(data3)){
+validate86.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 64 && func2(data3) > 64){
-validate84.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate86.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate84.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate86.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate84.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate86.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6210,12 +6730,12 @@ const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
 if(data4.length > 10000 && func2(data4) > 10000){
-validate84.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
+validate86.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
 return false;
 }
 }
 else {
-validate84.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate86.errors = [{instancePath:instancePath+"/instructions",schemaPath:"#/properties/instructions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6230,22 +6750,22 @@ var valid0 = true;
 }
 }
 else {
-validate84.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate86.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate84.errors = vErrors;
+validate86.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate83(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate85(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 5){
-validate83.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 5},message:"must NOT have more than 5 items"}];
+validate85.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 5},message:"must NOT have more than 5 items"}];
 return false;
 }
 else {
@@ -6253,8 +6773,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate84(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate84.errors : vErrors.concat(validate84.errors);
+if(!(validate86(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -6265,16 +6785,16 @@ break;
 }
 }
 else {
-validate83.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate85.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate83.errors = vErrors;
+validate85.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate74(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate76(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6282,7 +6802,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.id === undefined) && (missing0 = "id")) || ((data.name === undefined) && (missing0 = "name"))){
-validate74.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate76.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -6292,25 +6812,25 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern40.test(data0)){
-validate74.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
+if(!pattern45.test(data0)){
+validate76.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func2(data0) > 64){
-validate74.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate76.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate74.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate76.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate74.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate76.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6327,18 +6847,18 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 200 && func2(data1) > 200){
-validate74.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate76.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate74.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate76.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate74.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate76.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6355,12 +6875,12 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(data2.length > 2000 && func2(data2) > 2000){
-validate74.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate76.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate74.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate76.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/RoomDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6375,18 +6895,18 @@ let data3 = data.maxSize;
 const _errs10 = errors;
 const _errs11 = errors;
 if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
-validate74.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate76.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs11){
 if((typeof data3 == "number") && (isFinite(data3))){
 if(data3 > 1000000 || isNaN(data3)){
-validate74.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000000},message:"must be <= 1000000"}];
+validate76.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000000},message:"must be <= 1000000"}];
 return false;
 }
 else {
 if(data3 < 1 || isNaN(data3)){
-validate74.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate76.errors = [{instancePath:instancePath+"/maxSize",schemaPath:"spec://protocol/#/$defs/RoomCapacity/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -6402,11 +6922,11 @@ if(data.visibility !== undefined){
 let data4 = data.visibility;
 const _errs13 = errors;
 if(typeof data4 !== "string"){
-validate74.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate76.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((data4 === "public") || (data4 === "private"))){
-validate74.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema150.enum},message:"must be equal to one of the allowed values"}];
+validate76.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema160.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs13 === errors;
@@ -6417,8 +6937,8 @@ var valid0 = true;
 if(valid0){
 if(data.members !== undefined){
 const _errs16 = errors;
-if(!(validate75(data.members, {instancePath:instancePath+"/members",parentData:data,parentDataProperty:"members",rootData}))){
-vErrors = vErrors === null ? validate75.errors : vErrors.concat(validate75.errors);
+if(!(validate77(data.members, {instancePath:instancePath+"/members",parentData:data,parentDataProperty:"members",rootData}))){
+vErrors = vErrors === null ? validate77.errors : vErrors.concat(validate77.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs16 === errors;
@@ -6429,8 +6949,8 @@ var valid0 = true;
 if(valid0){
 if(data.defaultSubscriptions !== undefined){
 const _errs17 = errors;
-if(!(validate77(data.defaultSubscriptions, {instancePath:instancePath+"/defaultSubscriptions",parentData:data,parentDataProperty:"defaultSubscriptions",rootData}))){
-vErrors = vErrors === null ? validate77.errors : vErrors.concat(validate77.errors);
+if(!(validate79(data.defaultSubscriptions, {instancePath:instancePath+"/defaultSubscriptions",parentData:data,parentDataProperty:"defaultSubscriptions",rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs17 === errors;
@@ -6444,18 +6964,18 @@ let data7 = data.syncHistoryOnJoin;
 const _errs18 = errors;
 const _errs19 = errors;
 if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
-validate74.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate76.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs19){
 if((typeof data7 == "number") && (isFinite(data7))){
 if(data7 > 1000 || isNaN(data7)){
-validate74.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
+validate76.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
 return false;
 }
 else {
 if(data7 < 0 || isNaN(data7)){
-validate74.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate76.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -6469,8 +6989,8 @@ var valid0 = true;
 if(valid0){
 if(data.events !== undefined){
 const _errs21 = errors;
-if(!(validate79(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
-vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
+if(!(validate81(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
+vErrors = vErrors === null ? validate81.errors : vErrors.concat(validate81.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs21 === errors;
@@ -6481,8 +7001,8 @@ var valid0 = true;
 if(valid0){
 if(data.agents !== undefined){
 const _errs22 = errors;
-if(!(validate83(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
-vErrors = vErrors === null ? validate83.errors : vErrors.concat(validate83.errors);
+if(!(validate85(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
+vErrors = vErrors === null ? validate85.errors : vErrors.concat(validate85.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs22 === errors;
@@ -6502,24 +7022,24 @@ var valid0 = true;
 }
 }
 else {
-validate74.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate76.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate74.errors = vErrors;
+validate76.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsUpdate_body = validate87;
-const schema166 = {"description":"Request body for changing a room. Omitted fields stay unchanged; lists are replaced as a whole.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"description":"New description; null to remove it.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomDescription"},{"type":"null"}]},"maxSize":{"description":"New maximum number of people; null for no limit. People who are in the room stay.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomCapacity"},{"type":"null"}]},"visibility":{"description":"New audience. People who may not see the room any longer receive `room_deleted`.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive who join from now on, unless they choose others.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts from now on.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part from now on.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":[],"$id":"spec://export/RoomsUpdate_body"};
+export const RoomsUpdate_body = validate89;
+const schema176 = {"description":"Request body for changing a room. Omitted fields stay unchanged; lists are replaced as a whole.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"description":"New description; null to remove it.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomDescription"},{"type":"null"}]},"maxSize":{"description":"New maximum number of people; null for no limit. People who are in the room stay.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomCapacity"},{"type":"null"}]},"visibility":{"description":"New audience. People who may not see the room any longer receive `room_deleted`.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive who join from now on, unless they choose others.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"syncHistoryOnJoin":{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},"events":{"description":"Events that the room accepts from now on.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part from now on.","$ref":"spec://protocol/#/$defs/RoomAgents"}},"required":[],"$id":"spec://export/RoomsUpdate_body"};
 
-function validate88(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate90(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 1000){
-validate88.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+validate90.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
 return false;
 }
 else {
@@ -6532,75 +7052,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 255 && func2(data0) > 255){
-validate88.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate90.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate88.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate90.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate88.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-if(!valid0){
-break;
-}
-}
-}
-}
-else {
-validate88.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-validate88.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate90(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(Array.isArray(data)){
-if(data.length > 100){
-validate90.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
-return false;
-}
-else {
-var valid0 = true;
-const len0 = data.length;
-for(let i0=0; i0<len0; i0++){
-let data0 = data[i0];
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern41.test(data0)){
-validate90.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func2(data0) > 64){
-validate90.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate90.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate90.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate90.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6626,18 +7089,40 @@ let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
-if(data.length > 50){
-validate92.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+if(data.length > 100){
+validate92.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
 var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
+let data0 = data[i0];
 const _errs1 = errors;
-if(!(validate80(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate80.errors : vErrors.concat(validate80.errors);
-errors = vErrors.length;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern46.test(data0)){
+validate92.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func2(data0) > 64){
+validate92.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate92.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate92.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid0 = _errs1 === errors;
 if(!valid0){
@@ -6656,13 +7141,13 @@ return errors === 0;
 }
 
 
-function validate95(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate94(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
-if(data.length > 5){
-validate95.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 5},message:"must NOT have more than 5 items"}];
+if(data.length > 50){
+validate94.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
@@ -6670,8 +7155,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate84(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate84.errors : vErrors.concat(validate84.errors);
+if(!(validate82(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate82.errors : vErrors.concat(validate82.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -6682,16 +7167,51 @@ break;
 }
 }
 else {
-validate95.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate94.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate95.errors = vErrors;
+validate94.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate87(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate97(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(Array.isArray(data)){
+if(data.length > 5){
+validate97.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 5},message:"must NOT have more than 5 items"}];
+return false;
+}
+else {
+var valid0 = true;
+const len0 = data.length;
+for(let i0=0; i0<len0; i0++){
+const _errs1 = errors;
+if(!(validate86(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate86.errors : vErrors.concat(validate86.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs1 === errors;
+if(!valid0){
+break;
+}
+}
+}
+}
+else {
+validate97.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+validate97.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate89(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -6704,18 +7224,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate87.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate89.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate87.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate89.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate87.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate89.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -6782,7 +7302,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate87.errors = vErrors;
+validate89.errors = vErrors;
 return false;
 }
 else {
@@ -6871,7 +7391,7 @@ else {
 vErrors.push(err8);
 }
 errors++;
-validate87.errors = vErrors;
+validate89.errors = vErrors;
 return false;
 }
 else {
@@ -6895,11 +7415,11 @@ if(data.visibility !== undefined){
 let data3 = data.visibility;
 const _errs18 = errors;
 if(typeof data3 !== "string"){
-validate87.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate89.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((data3 === "public") || (data3 === "private"))){
-validate87.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema150.enum},message:"must be equal to one of the allowed values"}];
+validate89.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema160.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs18 === errors;
@@ -6910,8 +7430,8 @@ var valid0 = true;
 if(valid0){
 if(data.members !== undefined){
 const _errs21 = errors;
-if(!(validate88(data.members, {instancePath:instancePath+"/members",parentData:data,parentDataProperty:"members",rootData}))){
-vErrors = vErrors === null ? validate88.errors : vErrors.concat(validate88.errors);
+if(!(validate90(data.members, {instancePath:instancePath+"/members",parentData:data,parentDataProperty:"members",rootData}))){
+vErrors = vErrors === null ? validate90.errors : vErrors.concat(validate90.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs21 === errors;
@@ -6922,8 +7442,8 @@ var valid0 = true;
 if(valid0){
 if(data.defaultSubscriptions !== undefined){
 const _errs22 = errors;
-if(!(validate90(data.defaultSubscriptions, {instancePath:instancePath+"/defaultSubscriptions",parentData:data,parentDataProperty:"defaultSubscriptions",rootData}))){
-vErrors = vErrors === null ? validate90.errors : vErrors.concat(validate90.errors);
+if(!(validate92(data.defaultSubscriptions, {instancePath:instancePath+"/defaultSubscriptions",parentData:data,parentDataProperty:"defaultSubscriptions",rootData}))){
+vErrors = vErrors === null ? validate92.errors : vErrors.concat(validate92.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs22 === errors;
@@ -6937,18 +7457,18 @@ let data6 = data.syncHistoryOnJoin;
 const _errs23 = errors;
 const _errs24 = errors;
 if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
-validate87.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate89.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs24){
 if((typeof data6 == "number") && (isFinite(data6))){
 if(data6 > 1000 || isNaN(data6)){
-validate87.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
+validate89.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1000},message:"must be <= 1000"}];
 return false;
 }
 else {
 if(data6 < 0 || isNaN(data6)){
-validate87.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate89.errors = [{instancePath:instancePath+"/syncHistoryOnJoin",schemaPath:"spec://protocol/#/$defs/RoomJoinHistory/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -6962,8 +7482,8 @@ var valid0 = true;
 if(valid0){
 if(data.events !== undefined){
 const _errs26 = errors;
-if(!(validate92(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
-vErrors = vErrors === null ? validate92.errors : vErrors.concat(validate92.errors);
+if(!(validate94(data.events, {instancePath:instancePath+"/events",parentData:data,parentDataProperty:"events",rootData}))){
+vErrors = vErrors === null ? validate94.errors : vErrors.concat(validate94.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs26 === errors;
@@ -6974,8 +7494,8 @@ var valid0 = true;
 if(valid0){
 if(data.agents !== undefined){
 const _errs27 = errors;
-if(!(validate95(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
-vErrors = vErrors === null ? validate95.errors : vErrors.concat(validate95.errors);
+if(!(validate97(data.agents, {instancePath:instancePath+"/agents",parentData:data,parentDataProperty:"agents",rootData}))){
+vErrors = vErrors === null ? validate97.errors : vErrors.concat(validate97.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs27 === errors;
@@ -6993,20 +7513,20 @@ var valid0 = true;
 }
 }
 else {
-validate87.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate89.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate87.errors = vErrors;
+validate89.errors = vErrors;
 return errors === 0;
 }
 
-export const RoomsTrigger_body = validate98;
-const schema178 = {"description":"An event that a client sends to a room.","type":"object","properties":{"event":{"description":"Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"data":{"description":"Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.","x-max-json-bytes":65536},"meta":{"description":"Additional data, which no schema checks.","type":"object","additionalProperties":true,"x-max-json-bytes":4096},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["event"],"$id":"spec://export/RoomsTrigger_body"};
-const schema180 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
-const pattern48 = new RegExp("^[ -~]*$", "");
+export const RoomsTrigger_body = validate100;
+const schema188 = {"description":"An event that a client sends to a room.","type":"object","properties":{"event":{"description":"Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"data":{"description":"Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.","x-max-json-bytes":65536},"meta":{"description":"Additional data, which no schema checks.","type":"object","additionalProperties":true,"x-max-json-bytes":4096},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["event"],"$id":"spec://export/RoomsTrigger_body"};
+const schema190 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
+const pattern53 = new RegExp("^[ -~]*$", "");
 
-function validate98(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate100(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RoomsTrigger_body" */;
 let vErrors = null;
 let errors = 0;
@@ -7014,7 +7534,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.event === undefined) && (missing0 = "event")){
-validate98.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate100.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -7024,25 +7544,25 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern45.test(data0)){
-validate98.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
+if(!pattern50.test(data0)){
+validate100.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 64 && func2(data0) > 64){
-validate98.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate100.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate98.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate100.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate100.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7055,7 +7575,7 @@ if(valid0){
 if(data.data !== undefined){
 const _errs4 = errors;
 if(func13(data.data) > 65536){
-validate98.errors = [{instancePath:instancePath+"/data",schemaPath:"#/properties/data/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 65536 bytes as JSON"}];
+validate100.errors = [{instancePath:instancePath+"/data",schemaPath:"#/properties/data/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 65536 bytes as JSON"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -7068,14 +7588,14 @@ if(data.meta !== undefined){
 let data2 = data.meta;
 const _errs5 = errors;
 if(func13(data2) > 4096){
-validate98.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 4096 bytes as JSON"}];
+validate100.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 4096 bytes as JSON"}];
 return false;
 }
 if(errors === _errs5){
 if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate100.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -7091,25 +7611,25 @@ const _errs8 = errors;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(!pattern48.test(data3)){
-validate98.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/pattern",keyword:"pattern",params:{pattern: "^[ -~]*$"},message:"must match pattern \""+"^[ -~]*$"+"\""}];
+if(!pattern53.test(data3)){
+validate100.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/pattern",keyword:"pattern",params:{pattern: "^[ -~]*$"},message:"must match pattern \""+"^[ -~]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 64 && func2(data3) > 64){
-validate98.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate100.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate98.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate100.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate98.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate100.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7124,24 +7644,24 @@ var valid0 = true;
 }
 }
 else {
-validate98.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate100.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate98.errors = vErrors;
+validate100.errors = vErrors;
 return errors === 0;
 }
 
-export const ApiKeysCreate_body = validate99;
-const schema181 = {"description":"Request body for creating an API key.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ApiKeyName"},"permissions":{"description":"Permissions of the key. The caller must have all of them. Whatever its permissions are, a key cannot manage API keys and roles.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"minItems":1,"maxItems":100},"allowedAddresses":{"description":"Addresses from which the key can be used. Everywhere by default.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AddressRange"},"minItems":1,"maxItems":50},"expiresAt":{"description":"Time at which the key expires. By default it does not expire.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["name","permissions"],"$id":"spec://export/ApiKeysCreate_body"};
-const schema182 = {"description":"Name of an API key, which describes its purpose.","type":"string","minLength":1,"maxLength":200};
-const schema183 = {"description":"Permissions that roles grant to the members of a tenant.","type":"string","enum":["session:create","session:read","session:write","session:delete","session:archive","session:steer","member:read","member:write","member:delete","billing:read","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
-const schema184 = {"description":"IP address, or a range in CIDR notation, for example `203.0.113.7`, `10.0.0.0/8` or `2001:db8::/32`.","type":"string","minLength":2,"maxLength":64,"pattern":"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"};
-const schema185 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
-const pattern49 = new RegExp("^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$", "");
-const pattern50 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$", "");
+export const ApiKeysCreate_body = validate101;
+const schema191 = {"description":"Request body for creating an API key.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ApiKeyName"},"permissions":{"description":"Permissions of the key. The caller must have all of them. Whatever its permissions are, a key cannot manage API keys and roles.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"minItems":1,"maxItems":100},"allowedAddresses":{"description":"Addresses from which the key can be used. Everywhere by default.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AddressRange"},"minItems":1,"maxItems":50},"expiresAt":{"description":"Time at which the key expires. By default it does not expire.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["name","permissions"],"$id":"spec://export/ApiKeysCreate_body"};
+const schema192 = {"description":"Name of an API key, which describes its purpose.","type":"string","minLength":1,"maxLength":200};
+const schema193 = {"description":"Permissions that roles grant to the members of a tenant.","type":"string","enum":["session:create","session:read","session:write","session:delete","session:archive","session:steer","member:read","member:write","member:delete","billing:read","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
+const schema194 = {"description":"IP address, or a range in CIDR notation, for example `203.0.113.7`, `10.0.0.0/8` or `2001:db8::/32`.","type":"string","minLength":2,"maxLength":64,"pattern":"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"};
+const schema195 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
+const pattern54 = new RegExp("^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$", "");
+const pattern55 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$", "");
 
-function validate99(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate101(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -7149,7 +7669,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.permissions === undefined) && (missing0 = "permissions"))){
-validate99.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate101.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -7160,18 +7680,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate99.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate101.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate99.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate101.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate99.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate101.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7187,12 +7707,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 100){
-validate99.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+validate101.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate99.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate101.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -7202,11 +7722,11 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 const _errs6 = errors;
 if(typeof data2 !== "string"){
-validate99.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate101.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
-validate99.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema183.enum},message:"must be equal to one of the allowed values"}];
+validate101.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema193.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs6 === errors;
@@ -7218,7 +7738,7 @@ break;
 }
 }
 else {
-validate99.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate101.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -7234,12 +7754,12 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(Array.isArray(data3)){
 if(data3.length > 50){
-validate99.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+validate101.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate99.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate101.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -7251,25 +7771,25 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(!pattern49.test(data4)){
-validate99.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/pattern",keyword:"pattern",params:{pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"},message:"must match pattern \""+"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"+"\""}];
+if(!pattern54.test(data4)){
+validate101.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/pattern",keyword:"pattern",params:{pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"},message:"must match pattern \""+"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"+"\""}];
 return false;
 }
 else {
 if(data4.length > 64 && func2(data4) > 64){
-validate99.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate101.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data4.length < 4 && func2(data4) < 2){
-validate99.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 2 characters"}];
+validate101.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 2 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate99.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate101.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7282,7 +7802,7 @@ break;
 }
 }
 else {
-validate99.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate101.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -7298,13 +7818,13 @@ const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data5 === "string"){
-if(!pattern50.test(data5)){
-validate99.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
+if(!pattern55.test(data5)){
+validate101.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
 return false;
 }
 }
 else {
-validate99.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate101.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7319,18 +7839,18 @@ var valid0 = true;
 }
 }
 else {
-validate99.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate101.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate99.errors = vErrors;
+validate101.errors = vErrors;
 return errors === 0;
 }
 
-export const ApiKeysUpdate_body = validate100;
-const schema186 = {"description":"Request body for changing an API key. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ApiKeyName"},"permissions":{"description":"Permissions of the key, as for a new key.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"minItems":1,"maxItems":100},"allowedAddresses":{"description":"Addresses from which the key can be used. An empty list allows all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AddressRange"},"maxItems":50},"expiresAt":{"description":"Time at which the key expires; null if it does not expire.","anyOf":[{"$ref":"spec://protocol/#/$defs/Instant"},{"type":"null"}]}},"required":[],"$id":"spec://export/ApiKeysUpdate_body"};
+export const ApiKeysUpdate_body = validate102;
+const schema196 = {"description":"Request body for changing an API key. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/ApiKeyName"},"permissions":{"description":"Permissions of the key, as for a new key.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"minItems":1,"maxItems":100},"allowedAddresses":{"description":"Addresses from which the key can be used. An empty list allows all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AddressRange"},"maxItems":50},"expiresAt":{"description":"Time at which the key expires; null if it does not expire.","anyOf":[{"$ref":"spec://protocol/#/$defs/Instant"},{"type":"null"}]}},"required":[],"$id":"spec://export/ApiKeysUpdate_body"};
 
-function validate100(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate102(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -7343,18 +7863,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate100.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate102.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate100.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate102.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate100.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate102.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/ApiKeyName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7370,12 +7890,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(Array.isArray(data1)){
 if(data1.length > 100){
-validate100.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+validate102.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate100.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate102.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -7385,11 +7905,11 @@ for(let i0=0; i0<len0; i0++){
 let data2 = data1[i0];
 const _errs6 = errors;
 if(typeof data2 !== "string"){
-validate100.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate102.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
-validate100.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema183.enum},message:"must be equal to one of the allowed values"}];
+validate102.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema193.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid2 = _errs6 === errors;
@@ -7401,7 +7921,7 @@ break;
 }
 }
 else {
-validate100.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate102.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -7417,7 +7937,7 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(Array.isArray(data3)){
 if(data3.length > 50){
-validate100.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+validate102.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
@@ -7429,25 +7949,25 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(!pattern49.test(data4)){
-validate100.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/pattern",keyword:"pattern",params:{pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"},message:"must match pattern \""+"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"+"\""}];
+if(!pattern54.test(data4)){
+validate102.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/pattern",keyword:"pattern",params:{pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"},message:"must match pattern \""+"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"+"\""}];
 return false;
 }
 else {
 if(data4.length > 64 && func2(data4) > 64){
-validate100.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate102.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data4.length < 4 && func2(data4) < 2){
-validate100.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 2 characters"}];
+validate102.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 2 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate100.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate102.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7459,7 +7979,7 @@ break;
 }
 }
 else {
-validate100.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate102.errors = [{instancePath:instancePath+"/allowedAddresses",schemaPath:"#/properties/allowedAddresses/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -7478,7 +7998,7 @@ const _errs16 = errors;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data5 === "string"){
-if(!pattern50.test(data5)){
+if(!pattern55.test(data5)){
 const err0 = {instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""};
 if(vErrors === null){
 vErrors = [err0];
@@ -7526,7 +8046,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate100.errors = vErrors;
+validate102.errors = vErrors;
 return false;
 }
 else {
@@ -7550,18 +8070,18 @@ var valid0 = true;
 }
 }
 else {
-validate100.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate102.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate100.errors = vErrors;
+validate102.errors = vErrors;
 return errors === 0;
 }
 
-export const ApiKeysRotate_body = validate101;
-const schema191 = {"description":"Request body for rotating an API key.","type":"object","properties":{"overlapMinutes":{"description":"Time for which the previous secret stays valid, in minutes.","type":"integer","minimum":0,"maximum":10080,"default":0}},"required":[],"$id":"spec://export/ApiKeysRotate_body"};
+export const ApiKeysRotate_body = validate103;
+const schema201 = {"description":"Request body for rotating an API key.","type":"object","properties":{"overlapMinutes":{"description":"Time for which the previous secret stays valid, in minutes.","type":"integer","minimum":0,"maximum":10080,"default":0}},"required":[],"$id":"spec://export/ApiKeysRotate_body"};
 
-function validate101(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate103(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ApiKeysRotate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -7573,148 +8093,18 @@ data.overlapMinutes = 0;
 let data0 = data.overlapMinutes;
 const _errs1 = errors;
 if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-validate101.errors = [{instancePath:instancePath+"/overlapMinutes",schemaPath:"#/properties/overlapMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate103.errors = [{instancePath:instancePath+"/overlapMinutes",schemaPath:"#/properties/overlapMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs1){
 if((typeof data0 == "number") && (isFinite(data0))){
 if(data0 > 10080 || isNaN(data0)){
-validate101.errors = [{instancePath:instancePath+"/overlapMinutes",schemaPath:"#/properties/overlapMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10080},message:"must be <= 10080"}];
+validate103.errors = [{instancePath:instancePath+"/overlapMinutes",schemaPath:"#/properties/overlapMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 10080},message:"must be <= 10080"}];
 return false;
 }
 else {
 if(data0 < 0 || isNaN(data0)){
-validate101.errors = [{instancePath:instancePath+"/overlapMinutes",schemaPath:"#/properties/overlapMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
-return false;
-}
-}
-}
-}
-}
-else {
-validate101.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate101.errors = vErrors;
-return errors === 0;
-}
-
-export const RolesWrite_body = validate102;
-const schema192 = {"description":"Request body for creating or replacing a role.","type":"object","properties":{"description":{"description":"Purpose of the role.","type":"string","maxLength":2000,"default":""},"permissions":{"description":"Permissions that the role grants. The caller must have all of them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"maxItems":100}},"required":["permissions"],"$id":"spec://export/RolesWrite_body"};
-
-function validate102(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/RolesWrite_body" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.description === undefined){
-data.description = "";
-}
-let missing0;
-if((data.permissions === undefined) && (missing0 = "permissions")){
-validate102.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-let data0 = data.description;
-const _errs1 = errors;
-if(errors === _errs1){
-if(typeof data0 === "string"){
-if(data0.length > 2000 && func2(data0) > 2000){
-validate102.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
-return false;
-}
-}
-else {
-validate102.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-if(valid0){
-if(data.permissions !== undefined){
-let data1 = data.permissions;
-const _errs3 = errors;
-if(errors === _errs3){
-if(Array.isArray(data1)){
-if(data1.length > 100){
-validate102.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
-return false;
-}
-else {
-var valid1 = true;
-const len0 = data1.length;
-for(let i0=0; i0<len0; i0++){
-let data2 = data1[i0];
-const _errs5 = errors;
-if(typeof data2 !== "string"){
-validate102.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
-validate102.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema183.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid1 = _errs5 === errors;
-if(!valid1){
-break;
-}
-}
-}
-}
-else {
-validate102.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-else {
-validate102.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate102.errors = vErrors;
-return errors === 0;
-}
-
-export const JobsRetryAll_body = validate103;
-const schema194 = {"description":"Request body for running dead jobs again.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"}},"required":["type"],"$id":"spec://export/JobsRetryAll_body"};
-const schema195 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
-const pattern53 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$", "");
-
-function validate103(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/JobsRetryAll_body" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.type === undefined) && (missing0 = "type")){
-validate103.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern53.test(data0)){
-validate103.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{pattern: "^[a-z_]{1,50}[.][a-z_]{1,49}$"},message:"must match pattern \""+"^[a-z_]{1,50}[.][a-z_]{1,49}$"+"\""}];
-return false;
-}
-}
-else {
-validate103.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate103.errors = [{instancePath:instancePath+"/overlapMinutes",schemaPath:"#/properties/overlapMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
@@ -7730,64 +8120,80 @@ validate103.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsEnable_body = validate104;
-const schema196 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsEnable_body"};
-const schema198 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+export const RolesWrite_body = validate104;
+const schema202 = {"description":"Request body for creating or replacing a role.","type":"object","properties":{"description":{"description":"Purpose of the role.","type":"string","maxLength":2000,"default":""},"permissions":{"description":"Permissions that the role grants. The caller must have all of them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Permission"},"maxItems":100}},"required":["permissions"],"$id":"spec://export/RolesWrite_body"};
 
 function validate104(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SkillsEnable_body" */;
+/*# sourceURL="spec://export/RolesWrite_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.projectId !== undefined){
-let data0 = data.projectId;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string"){
-func4(data0, data, "projectId");
+if(data.description === undefined){
+data.description = "";
 }
-if(errors === _errs2){
+let missing0;
+if((data.permissions === undefined) && (missing0 = "permissions")){
+validate104.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+let data0 = data.description;
+const _errs1 = errors;
+if(errors === _errs1){
 if(typeof data0 === "string"){
-if(!pattern1.test(data0)){
-validate104.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(data0.length > 2000 && func2(data0) > 2000){
+validate104.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate104.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate104.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
 if(valid0){
-if(data.sessionId !== undefined){
-let data1 = data.sessionId;
-const _errs4 = errors;
-const _errs5 = errors;
-if(typeof data1 === "string"){
-func4(data1, data, "sessionId");
-}
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(!pattern1.test(data1)){
-validate104.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(data.permissions !== undefined){
+let data1 = data.permissions;
+const _errs3 = errors;
+if(errors === _errs3){
+if(Array.isArray(data1)){
+if(data1.length > 100){
+validate104.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
 return false;
+}
+else {
+var valid1 = true;
+const len0 = data1.length;
+for(let i0=0; i0<len0; i0++){
+let data2 = data1[i0];
+const _errs5 = errors;
+if(typeof data2 !== "string"){
+validate104.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((((((((((((((((((((((((((((((((((data2 === "session:create") || (data2 === "session:read")) || (data2 === "session:write")) || (data2 === "session:delete")) || (data2 === "session:archive")) || (data2 === "session:steer")) || (data2 === "member:read")) || (data2 === "member:write")) || (data2 === "member:delete")) || (data2 === "billing:read")) || (data2 === "billing:write")) || (data2 === "tenant:admin")) || (data2 === "project:read")) || (data2 === "project:write")) || (data2 === "project:manage")) || (data2 === "automation:read")) || (data2 === "automation:write")) || (data2 === "automation:manage")) || (data2 === "skill:read")) || (data2 === "skill:write")) || (data2 === "skill:manage")) || (data2 === "file:read")) || (data2 === "file:write")) || (data2 === "file:manage")) || (data2 === "room:read")) || (data2 === "room:write")) || (data2 === "room:create")) || (data2 === "room:manage")) || (data2 === "credential:read")) || (data2 === "credential:manage")) || (data2 === "integration:manage")) || (data2 === "config:read")) || (data2 === "config:write")) || (data2 === "config:manage")) || (data2 === "audit:read"))){
+validate104.errors = [{instancePath:instancePath+"/permissions/" + i0,schemaPath:"spec://protocol/#/$defs/Permission/enum",keyword:"enum",params:{allowedValues: schema193.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid1 = _errs5 === errors;
+if(!valid1){
+break;
+}
+}
 }
 }
 else {
-validate104.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate104.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-var valid0 = _errs4 === errors;
+var valid0 = _errs3 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -7800,63 +8206,38 @@ validate104.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsDisable_body = validate105;
-const schema199 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsDisable_body"};
+export const JobsRetryAll_body = validate105;
+const schema204 = {"description":"Request body for running dead jobs again.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"}},"required":["type"],"$id":"spec://export/JobsRetryAll_body"};
+const schema205 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
+const pattern58 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$", "");
 
 function validate105(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SkillsDisable_body" */;
+/*# sourceURL="spec://export/JobsRetryAll_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.projectId !== undefined){
-let data0 = data.projectId;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string"){
-func4(data0, data, "projectId");
+let missing0;
+if((data.type === undefined) && (missing0 = "type")){
+validate105.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
 }
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern1.test(data0)){
-validate105.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern58.test(data0)){
+validate105.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{pattern: "^[a-z_]{1,50}[.][a-z_]{1,49}$"},message:"must match pattern \""+"^[a-z_]{1,50}[.][a-z_]{1,49}$"+"\""}];
 return false;
 }
 }
 else {
-validate105.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate105.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.sessionId !== undefined){
-let data1 = data.sessionId;
-const _errs4 = errors;
-const _errs5 = errors;
-if(typeof data1 === "string"){
-func4(data1, data, "sessionId");
-}
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(!pattern1.test(data1)){
-validate105.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-else {
-validate105.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
 }
 }
 }
@@ -7869,11 +8250,12 @@ validate105.errors = vErrors;
 return errors === 0;
 }
 
-export const SkillsReset_body = validate106;
-const schema202 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsReset_body"};
+export const SkillsEnable_body = validate106;
+const schema206 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsEnable_body"};
+const schema208 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate106(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/SkillsReset_body" */;
+/*# sourceURL="spec://export/SkillsEnable_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -7938,16 +8320,154 @@ validate106.errors = vErrors;
 return errors === 0;
 }
 
-export const SignInProvidersWrite_body = validate107;
-const schema205 = {"description":"Request body for creating or replacing a single sign-on provider.","type":"object","properties":{"company":{"description":"Name on the sign-in page. By default the name of the provider.","$ref":"spec://protocol/#/$defs/CompanyName"},"issuer":{"description":"The provider's issuer. The gateway finds its endpoints by OpenID Connect Discovery.","$ref":"spec://protocol/#/$defs/IssuerUrl"},"clientId":{"description":"ID of the gateway at the provider.","$ref":"spec://protocol/#/$defs/ClientId"},"clientSecret":{"description":"Secret of the gateway at the provider. It is stored encrypted and never returned. Can be omitted if the provider exists with this\nissuer and client ID: it then keeps its secret.","type":"string","minLength":1,"maxLength":2000},"role":{"description":"Role of people who sign in for the first time. The caller must have all of its permissions. By default, people need an invitation.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["issuer","clientId"],"$id":"spec://export/SignInProvidersWrite_body"};
-const schema206 = {"description":"Name of a company on the sign-in page, for example `Acme`.","type":"string","minLength":1,"maxLength":100};
-const schema207 = {"description":"HTTP URL of an OpenID Connect issuer, without query and fragment.","type":"string","maxLength":500,"pattern":"^https?://[^\\s?#]+$"};
-const schema208 = {"description":"ID by which an application is registered at an issuer.","type":"string","minLength":1,"maxLength":500};
-const schema209 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
-const pattern60 = new RegExp("^https?://[^\\s?#]+$", "");
-const pattern61 = new RegExp("^[a-z][a-z0-9_-]*$", "");
+export const SkillsDisable_body = validate107;
+const schema209 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsDisable_body"};
 
 function validate107(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SkillsDisable_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.projectId !== undefined){
+let data0 = data.projectId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func4(data0, data, "projectId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern1.test(data0)){
+validate107.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate107.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data1 = data.sessionId;
+const _errs4 = errors;
+const _errs5 = errors;
+if(typeof data1 === "string"){
+func4(data1, data, "sessionId");
+}
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern1.test(data1)){
+validate107.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate107.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+else {
+validate107.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate107.errors = vErrors;
+return errors === 0;
+}
+
+export const SkillsReset_body = validate108;
+const schema212 = {"description":"A project or session for which a skill is enabled or disabled; the whole tenant if neither is given.","type":"object","properties":{"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":[],"$id":"spec://export/SkillsReset_body"};
+
+function validate108(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/SkillsReset_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.projectId !== undefined){
+let data0 = data.projectId;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string"){
+func4(data0, data, "projectId");
+}
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern1.test(data0)){
+validate108.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate108.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.sessionId !== undefined){
+let data1 = data.sessionId;
+const _errs4 = errors;
+const _errs5 = errors;
+if(typeof data1 === "string"){
+func4(data1, data, "sessionId");
+}
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern1.test(data1)){
+validate108.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate108.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+else {
+validate108.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate108.errors = vErrors;
+return errors === 0;
+}
+
+export const SignInProvidersWrite_body = validate109;
+const schema215 = {"description":"Request body for creating or replacing a single sign-on provider.","type":"object","properties":{"company":{"description":"Name on the sign-in page. By default the name of the provider.","$ref":"spec://protocol/#/$defs/CompanyName"},"issuer":{"description":"The provider's issuer. The gateway finds its endpoints by OpenID Connect Discovery.","$ref":"spec://protocol/#/$defs/IssuerUrl"},"clientId":{"description":"ID of the gateway at the provider.","$ref":"spec://protocol/#/$defs/ClientId"},"clientSecret":{"description":"Secret of the gateway at the provider. It is stored encrypted and never returned. Can be omitted if the provider exists with this\nissuer and client ID: it then keeps its secret.","type":"string","minLength":1,"maxLength":2000},"role":{"description":"Role of people who sign in for the first time. The caller must have all of its permissions. By default, people need an invitation.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["issuer","clientId"],"$id":"spec://export/SignInProvidersWrite_body"};
+const schema216 = {"description":"Name of a company on the sign-in page, for example `Acme`.","type":"string","minLength":1,"maxLength":100};
+const schema217 = {"description":"HTTP URL of an OpenID Connect issuer, without query and fragment.","type":"string","maxLength":500,"pattern":"^https?://[^\\s?#]+$"};
+const schema218 = {"description":"ID by which an application is registered at an issuer.","type":"string","minLength":1,"maxLength":500};
+const schema219 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const pattern65 = new RegExp("^https?://[^\\s?#]+$", "");
+const pattern66 = new RegExp("^[a-z][a-z0-9_-]*$", "");
+
+function validate109(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SignInProvidersWrite_body" */;
 let vErrors = null;
 let errors = 0;
@@ -7955,7 +8475,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.issuer === undefined) && (missing0 = "issuer")) || ((data.clientId === undefined) && (missing0 = "clientId"))){
-validate107.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate109.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -7966,18 +8486,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 100 && func2(data0) > 100){
-validate107.errors = [{instancePath:instancePath+"/company",schemaPath:"spec://protocol/#/$defs/CompanyName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate109.errors = [{instancePath:instancePath+"/company",schemaPath:"spec://protocol/#/$defs/CompanyName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate107.errors = [{instancePath:instancePath+"/company",schemaPath:"spec://protocol/#/$defs/CompanyName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate109.errors = [{instancePath:instancePath+"/company",schemaPath:"spec://protocol/#/$defs/CompanyName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate107.errors = [{instancePath:instancePath+"/company",schemaPath:"spec://protocol/#/$defs/CompanyName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate109.errors = [{instancePath:instancePath+"/company",schemaPath:"spec://protocol/#/$defs/CompanyName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -7993,19 +8513,19 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern60.test(data1)){
-validate107.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s?#]+$"},message:"must match pattern \""+"^https?://[^\\s?#]+$"+"\""}];
+if(!pattern65.test(data1)){
+validate109.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s?#]+$"},message:"must match pattern \""+"^https?://[^\\s?#]+$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 500 && func2(data1) > 500){
-validate107.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+validate109.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 }
 }
 else {
-validate107.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate109.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8022,18 +8542,18 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(data2.length > 500 && func2(data2) > 500){
-validate107.errors = [{instancePath:instancePath+"/clientId",schemaPath:"spec://protocol/#/$defs/ClientId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+validate109.errors = [{instancePath:instancePath+"/clientId",schemaPath:"spec://protocol/#/$defs/ClientId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate107.errors = [{instancePath:instancePath+"/clientId",schemaPath:"spec://protocol/#/$defs/ClientId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate109.errors = [{instancePath:instancePath+"/clientId",schemaPath:"spec://protocol/#/$defs/ClientId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate107.errors = [{instancePath:instancePath+"/clientId",schemaPath:"spec://protocol/#/$defs/ClientId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate109.errors = [{instancePath:instancePath+"/clientId",schemaPath:"spec://protocol/#/$defs/ClientId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8049,18 +8569,18 @@ const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
 if(data3.length > 2000 && func2(data3) > 2000){
-validate107.errors = [{instancePath:instancePath+"/clientSecret",schemaPath:"#/properties/clientSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate109.errors = [{instancePath:instancePath+"/clientSecret",schemaPath:"#/properties/clientSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate107.errors = [{instancePath:instancePath+"/clientSecret",schemaPath:"#/properties/clientSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate109.errors = [{instancePath:instancePath+"/clientSecret",schemaPath:"#/properties/clientSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate107.errors = [{instancePath:instancePath+"/clientSecret",schemaPath:"#/properties/clientSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate109.errors = [{instancePath:instancePath+"/clientSecret",schemaPath:"#/properties/clientSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8076,25 +8596,25 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(!pattern61.test(data4)){
-validate107.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
+if(!pattern66.test(data4)){
+validate109.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
 if(data4.length > 64 && func2(data4) > 64){
-validate107.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate109.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data4.length < 1){
-validate107.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate109.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate107.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate109.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8110,80 +8630,6 @@ var valid0 = true;
 }
 }
 else {
-validate107.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate107.errors = vErrors;
-return errors === 0;
-}
-
-export const CredentialsWrite_body = validate108;
-const schema210 = {"description":"Request body for creating or replacing a credential.","type":"object","properties":{"value":{"description":"Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.","type":"string","minLength":1,"maxLength":16384}},"required":["value"],"$id":"spec://export/CredentialsWrite_body"};
-
-function validate108(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/CredentialsWrite_body" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.value === undefined) && (missing0 = "value")){
-validate108.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.value !== undefined){
-let data0 = data.value;
-const _errs1 = errors;
-if(errors === _errs1){
-if(typeof data0 === "string"){
-if(data0.length > 16384 && func2(data0) > 16384){
-validate108.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate108.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate108.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-}
-}
-}
-else {
-validate108.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate108.errors = vErrors;
-return errors === 0;
-}
-
-export const CredentialsRotate_body = validate109;
-const schema211 = {"description":"Request body for a rotation of the encryption key.","type":"object","properties":{"allTenants":{"description":"Whether to rotate the key for all tenants of the gateway. Only operators can do this.","type":"boolean","default":false}},"required":[],"$id":"spec://export/CredentialsRotate_body"};
-
-function validate109(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/CredentialsRotate_body" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.allTenants === undefined){
-data.allTenants = false;
-}
-if(typeof data.allTenants !== "boolean"){
-validate109.errors = [{instancePath:instancePath+"/allTenants",schemaPath:"#/properties/allTenants/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-}
-else {
 validate109.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
@@ -8192,11 +8638,11 @@ validate109.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalCredentialsWrite_body = validate110;
-const schema212 = {"description":"Request body for creating or replacing a credential.","type":"object","properties":{"value":{"description":"Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.","type":"string","minLength":1,"maxLength":16384}},"required":["value"],"$id":"spec://export/PersonalCredentialsWrite_body"};
+export const CredentialsWrite_body = validate110;
+const schema220 = {"description":"Request body for creating or replacing a credential.","type":"object","properties":{"value":{"description":"Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.","type":"string","minLength":1,"maxLength":16384}},"required":["value"],"$id":"spec://export/CredentialsWrite_body"};
 
 function validate110(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/PersonalCredentialsWrite_body" */;
+/*# sourceURL="spec://export/CredentialsWrite_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -8240,82 +8686,21 @@ validate110.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalSignInsStart_body = validate111;
-const schema213 = {"description":"Request to sign an agent in.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"methodId":{"description":"One of the agent's methods; with another one the sign-in fails. Defaults to the first.","type":"string","minLength":1,"maxLength":256}},"required":["agentType"],"$id":"spec://export/PersonalSignInsStart_body"};
+export const CredentialsRotate_body = validate111;
+const schema221 = {"description":"Request body for a rotation of the encryption key.","type":"object","properties":{"allTenants":{"description":"Whether to rotate the key for all tenants of the gateway. Only operators can do this.","type":"boolean","default":false}},"required":[],"$id":"spec://export/CredentialsRotate_body"};
 
 function validate111(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/PersonalSignInsStart_body" */;
+/*# sourceURL="spec://export/CredentialsRotate_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.agentType === undefined) && (missing0 = "agentType")){
-validate111.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+if(data.allTenants === undefined){
+data.allTenants = false;
+}
+if(typeof data.allTenants !== "boolean"){
+validate111.errors = [{instancePath:instancePath+"/allTenants",schemaPath:"#/properties/allTenants/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
-}
-else {
-if(data.agentType !== undefined){
-let data0 = data.agentType;
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern0.test(data0)){
-validate111.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 64 && func2(data0) > 64){
-validate111.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate111.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate111.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.methodId !== undefined){
-let data1 = data.methodId;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(data1.length > 256 && func2(data1) > 256){
-validate111.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate111.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate111.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-}
 }
 }
 else {
@@ -8327,45 +8712,39 @@ validate111.errors = vErrors;
 return errors === 0;
 }
 
-export const PersonalSignInsSendCode_body = validate112;
-const schema215 = {"description":"A code that completes a sign-in.","type":"object","properties":{"code":{"description":"The code that the linked page shows.","type":"string","minLength":1,"maxLength":4096,"pattern":"^[!-~]+$"}},"required":["code"],"$id":"spec://export/PersonalSignInsSendCode_body"};
+export const PersonalCredentialsWrite_body = validate112;
+const schema222 = {"description":"Request body for creating or replacing a credential.","type":"object","properties":{"value":{"description":"Value of the credential, without null characters. It is stored encrypted and never returned. Agents receive it before their next turn.","type":"string","minLength":1,"maxLength":16384}},"required":["value"],"$id":"spec://export/PersonalCredentialsWrite_body"};
 
 function validate112(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/PersonalSignInsSendCode_body" */;
+/*# sourceURL="spec://export/PersonalCredentialsWrite_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((data.code === undefined) && (missing0 = "code")){
+if((data.value === undefined) && (missing0 = "value")){
 validate112.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
-if(data.code !== undefined){
-let data0 = data.code;
+if(data.value !== undefined){
+let data0 = data.value;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(!pattern23.test(data0)){
-validate112.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/pattern",keyword:"pattern",params:{pattern: "^[!-~]+$"},message:"must match pattern \""+"^[!-~]+$"+"\""}];
-return false;
-}
-else {
-if(data0.length > 4096 && func2(data0) > 4096){
-validate112.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+if(data0.length > 16384 && func2(data0) > 16384){
+validate112.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 16384 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate112.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate112.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
-}
 else {
-validate112.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate112.errors = [{instancePath:instancePath+"/value",schemaPath:"#/properties/value/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8381,45 +8760,46 @@ validate112.errors = vErrors;
 return errors === 0;
 }
 
-export const InvitationsCreate_body = validate113;
-const schema216 = {"description":"Request body for inviting somebody.","type":"object","properties":{"email":{"description":"Address of the invited person. By default, everybody with the token can accept the invitation.","$ref":"spec://protocol/#/$defs/EmailAddress"},"role":{"description":"Role of the new member. The caller must have all of its permissions, also when the invitation is accepted. Only owners invite owners.","$ref":"spec://protocol/#/$defs/RoleName"},"expiresInHours":{"description":"Time until the invitation expires, in hours.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["role"],"$id":"spec://export/InvitationsCreate_body"};
-const schema217 = {"description":"Email address.","type":"string","maxLength":320,"pattern":"^[^@\\s]+@[^@\\s]+$"};
-const pattern64 = new RegExp("^[^@\\s]+@[^@\\s]+$", "");
+export const PersonalSignInsStart_body = validate113;
+const schema223 = {"description":"Request to sign an agent in.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"methodId":{"description":"One of the agent's methods; with another one the sign-in fails. Defaults to the first.","type":"string","minLength":1,"maxLength":256}},"required":["agentType"],"$id":"spec://export/PersonalSignInsStart_body"};
 
 function validate113(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/InvitationsCreate_body" */;
+/*# sourceURL="spec://export/PersonalSignInsStart_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.expiresInHours === undefined){
-data.expiresInHours = 168;
-}
 let missing0;
-if((data.role === undefined) && (missing0 = "role")){
+if((data.agentType === undefined) && (missing0 = "agentType")){
 validate113.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
-if(data.email !== undefined){
-let data0 = data.email;
+if(data.agentType !== undefined){
+let data0 = data.agentType;
 const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern64.test(data0)){
-validate113.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/pattern",keyword:"pattern",params:{pattern: "^[^@\\s]+@[^@\\s]+$"},message:"must match pattern \""+"^[^@\\s]+@[^@\\s]+$"+"\""}];
+if(!pattern0.test(data0)){
+validate113.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
-if(data0.length > 320 && func2(data0) > 320){
-validate113.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 320 characters"}];
+if(data0.length > 64 && func2(data0) > 64){
+validate113.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate113.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
+}
 else {
-validate113.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate113.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8429,31 +8809,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.role !== undefined){
-let data1 = data.role;
+if(data.methodId !== undefined){
+let data1 = data.methodId;
 const _errs4 = errors;
-const _errs5 = errors;
-if(errors === _errs5){
+if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern61.test(data1)){
-validate113.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
-if(data1.length > 64 && func2(data1) > 64){
-validate113.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+if(data1.length > 256 && func2(data1) > 256){
+validate113.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate113.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate113.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
-}
 else {
-validate113.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate113.errors = [{instancePath:instancePath+"/methodId",schemaPath:"#/properties/methodId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8461,29 +8834,6 @@ var valid0 = _errs4 === errors;
 }
 else {
 var valid0 = true;
-}
-if(valid0){
-let data2 = data.expiresInHours;
-const _errs7 = errors;
-if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
-validate113.errors = [{instancePath:instancePath+"/expiresInHours",schemaPath:"#/properties/expiresInHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs7){
-if((typeof data2 == "number") && (isFinite(data2))){
-if(data2 > 720 || isNaN(data2)){
-validate113.errors = [{instancePath:instancePath+"/expiresInHours",schemaPath:"#/properties/expiresInHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
-return false;
-}
-else {
-if(data2 < 1 || isNaN(data2)){
-validate113.errors = [{instancePath:instancePath+"/expiresInHours",schemaPath:"#/properties/expiresInHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs7 === errors;
 }
 }
 }
@@ -8497,39 +8847,45 @@ validate113.errors = vErrors;
 return errors === 0;
 }
 
-export const InvitationsAccept_body = validate114;
-const schema219 = {"description":"Request body for accepting an invitation.","type":"object","properties":{"token":{"description":"The invitation's token.","type":"string","minLength":1,"maxLength":200}},"required":["token"],"$id":"spec://export/InvitationsAccept_body"};
+export const PersonalSignInsSendCode_body = validate114;
+const schema225 = {"description":"A code that completes a sign-in.","type":"object","properties":{"code":{"description":"The code that the linked page shows.","type":"string","minLength":1,"maxLength":4096,"pattern":"^[!-~]+$"}},"required":["code"],"$id":"spec://export/PersonalSignInsSendCode_body"};
 
 function validate114(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/InvitationsAccept_body" */;
+/*# sourceURL="spec://export/PersonalSignInsSendCode_body" */;
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((data.token === undefined) && (missing0 = "token")){
+if((data.code === undefined) && (missing0 = "code")){
 validate114.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
-if(data.token !== undefined){
-let data0 = data.token;
+if(data.code !== undefined){
+let data0 = data.code;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(data0.length > 200 && func2(data0) > 200){
-validate114.errors = [{instancePath:instancePath+"/token",schemaPath:"#/properties/token/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+if(!pattern25.test(data0)){
+validate114.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/pattern",keyword:"pattern",params:{pattern: "^[!-~]+$"},message:"must match pattern \""+"^[!-~]+$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 4096 && func2(data0) > 4096){
+validate114.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate114.errors = [{instancePath:instancePath+"/token",schemaPath:"#/properties/token/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate114.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
+}
 else {
-validate114.errors = [{instancePath:instancePath+"/token",schemaPath:"#/properties/token/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate114.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8545,13 +8901,177 @@ validate114.errors = vErrors;
 return errors === 0;
 }
 
-export const IntegrationsWrite_body = validate115;
-const schema220 = {"description":"Request body for connecting a service. Secrets that are omitted stay unchanged, settings that are omitted are reset.","type":"object","properties":{"token":{"description":"Access token of the service. Required for a new connection, and for another `url`.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"appToken":{"description":"App-level token of Slack, by which the gateway receives events without a public address.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"signingSecret":{"description":"Secret with which Slack or Linear signs the requests that it sends to the gateway.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"url":{"description":"URL of the service's API, for an installation of one's own such as GitHub Enterprise Server. By default the public service.","type":"string","maxLength":500,"pattern":"^https?://[^\\s?#@]+$"},"agentType":{"description":"Agent of the sessions that people start at the service. By default that of the project, or the default one of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of these sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"strangers":{"description":"Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,\nsuch people are rejected.","$ref":"spec://protocol/#/$defs/UserId"},"label":{"description":"Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.","$ref":"spec://protocol/#/$defs/LinearName"},"workingState":{"description":"State in Linear to which an issue moves when the agent begins to work. By default it stays.","$ref":"spec://protocol/#/$defs/LinearName"},"doneState":{"description":"State in Linear to which an issue moves when the agent has answered. By default it stays.","$ref":"spec://protocol/#/$defs/LinearName"}},"required":[],"$id":"spec://export/IntegrationsWrite_body"};
-const schema221 = {"description":"Secret of a connection. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
-const schema227 = {"description":"Name of a label or a state in Linear.","type":"string","minLength":1,"maxLength":100};
-const pattern66 = new RegExp("^https?://[^\\s?#@]+$", "");
+export const InvitationsCreate_body = validate115;
+const schema226 = {"description":"Request body for inviting somebody.","type":"object","properties":{"email":{"description":"Address of the invited person. By default, everybody with the token can accept the invitation.","$ref":"spec://protocol/#/$defs/EmailAddress"},"role":{"description":"Role of the new member. The caller must have all of its permissions, also when the invitation is accepted. Only owners invite owners.","$ref":"spec://protocol/#/$defs/RoleName"},"expiresInHours":{"description":"Time until the invitation expires, in hours.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["role"],"$id":"spec://export/InvitationsCreate_body"};
+const schema227 = {"description":"Email address.","type":"string","maxLength":320,"pattern":"^[^@\\s]+@[^@\\s]+$"};
+const pattern69 = new RegExp("^[^@\\s]+@[^@\\s]+$", "");
 
 function validate115(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/InvitationsCreate_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.expiresInHours === undefined){
+data.expiresInHours = 168;
+}
+let missing0;
+if((data.role === undefined) && (missing0 = "role")){
+validate115.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.email !== undefined){
+let data0 = data.email;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern69.test(data0)){
+validate115.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/pattern",keyword:"pattern",params:{pattern: "^[^@\\s]+@[^@\\s]+$"},message:"must match pattern \""+"^[^@\\s]+@[^@\\s]+$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 320 && func2(data0) > 320){
+validate115.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 320 characters"}];
+return false;
+}
+}
+}
+else {
+validate115.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.role !== undefined){
+let data1 = data.role;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern66.test(data1)){
+validate115.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
+return false;
+}
+else {
+if(data1.length > 64 && func2(data1) > 64){
+validate115.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate115.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate115.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data2 = data.expiresInHours;
+const _errs7 = errors;
+if(!(((typeof data2 == "number") && (!(data2 % 1) && !isNaN(data2))) && (isFinite(data2)))){
+validate115.errors = [{instancePath:instancePath+"/expiresInHours",schemaPath:"#/properties/expiresInHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs7){
+if((typeof data2 == "number") && (isFinite(data2))){
+if(data2 > 720 || isNaN(data2)){
+validate115.errors = [{instancePath:instancePath+"/expiresInHours",schemaPath:"#/properties/expiresInHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
+return false;
+}
+else {
+if(data2 < 1 || isNaN(data2)){
+validate115.errors = [{instancePath:instancePath+"/expiresInHours",schemaPath:"#/properties/expiresInHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs7 === errors;
+}
+}
+}
+}
+else {
+validate115.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate115.errors = vErrors;
+return errors === 0;
+}
+
+export const InvitationsAccept_body = validate116;
+const schema229 = {"description":"Request body for accepting an invitation.","type":"object","properties":{"token":{"description":"The invitation's token.","type":"string","minLength":1,"maxLength":200}},"required":["token"],"$id":"spec://export/InvitationsAccept_body"};
+
+function validate116(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/InvitationsAccept_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.token === undefined) && (missing0 = "token")){
+validate116.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.token !== undefined){
+let data0 = data.token;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 200 && func2(data0) > 200){
+validate116.errors = [{instancePath:instancePath+"/token",schemaPath:"#/properties/token/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate116.errors = [{instancePath:instancePath+"/token",schemaPath:"#/properties/token/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate116.errors = [{instancePath:instancePath+"/token",schemaPath:"#/properties/token/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate116.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate116.errors = vErrors;
+return errors === 0;
+}
+
+export const IntegrationsWrite_body = validate117;
+const schema230 = {"description":"Request body for connecting a service. Secrets that are omitted stay unchanged, settings that are omitted are reset.","type":"object","properties":{"token":{"description":"Access token of the service. Required for a new connection, and for another `url`.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"appToken":{"description":"App-level token of Slack, by which the gateway receives events without a public address.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"signingSecret":{"description":"Secret with which Slack or Linear signs the requests that it sends to the gateway.","$ref":"spec://protocol/#/$defs/IntegrationSecret"},"url":{"description":"URL of the service's API, for an installation of one's own such as GitHub Enterprise Server. By default the public service.","type":"string","maxLength":500,"pattern":"^https?://[^\\s?#@]+$"},"agentType":{"description":"Agent of the sessions that people start at the service. By default that of the project, or the default one of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of these sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"strangers":{"description":"Member with whose permissions people act who are no members of the tenant. The caller must have all of these permissions. By default,\nsuch people are rejected.","$ref":"spec://protocol/#/$defs/UserId"},"label":{"description":"Name of a label in Linear. Issues that have it are for the agent, like those that are assigned to the gateway's user.","$ref":"spec://protocol/#/$defs/LinearName"},"workingState":{"description":"State in Linear to which an issue moves when the agent begins to work. By default it stays.","$ref":"spec://protocol/#/$defs/LinearName"},"doneState":{"description":"State in Linear to which an issue moves when the agent has answered. By default it stays.","$ref":"spec://protocol/#/$defs/LinearName"}},"required":[],"$id":"spec://export/IntegrationsWrite_body"};
+const schema231 = {"description":"Secret of a connection. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
+const schema237 = {"description":"Name of a label or a state in Linear.","type":"string","minLength":1,"maxLength":100};
+const pattern71 = new RegExp("^https?://[^\\s?#@]+$", "");
+
+function validate117(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/IntegrationsWrite_body" */;
 let vErrors = null;
 let errors = 0;
@@ -8564,18 +9084,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 2000 && func2(data0) > 2000){
-validate115.errors = [{instancePath:instancePath+"/token",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate117.errors = [{instancePath:instancePath+"/token",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate115.errors = [{instancePath:instancePath+"/token",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate117.errors = [{instancePath:instancePath+"/token",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate115.errors = [{instancePath:instancePath+"/token",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/token",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8592,18 +9112,18 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 2000 && func2(data1) > 2000){
-validate115.errors = [{instancePath:instancePath+"/appToken",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate117.errors = [{instancePath:instancePath+"/appToken",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate115.errors = [{instancePath:instancePath+"/appToken",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate117.errors = [{instancePath:instancePath+"/appToken",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate115.errors = [{instancePath:instancePath+"/appToken",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/appToken",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8620,18 +9140,18 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(data2.length > 2000 && func2(data2) > 2000){
-validate115.errors = [{instancePath:instancePath+"/signingSecret",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate117.errors = [{instancePath:instancePath+"/signingSecret",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate115.errors = [{instancePath:instancePath+"/signingSecret",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate117.errors = [{instancePath:instancePath+"/signingSecret",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate115.errors = [{instancePath:instancePath+"/signingSecret",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/signingSecret",schemaPath:"spec://protocol/#/$defs/IntegrationSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8646,19 +9166,19 @@ let data3 = data.url;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
-if(!pattern66.test(data3)){
-validate115.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s?#@]+$"},message:"must match pattern \""+"^https?://[^\\s?#@]+$"+"\""}];
+if(!pattern71.test(data3)){
+validate117.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s?#@]+$"},message:"must match pattern \""+"^https?://[^\\s?#@]+$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 500 && func2(data3) > 500){
-validate115.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+validate117.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 }
 }
 else {
-validate115.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8675,24 +9195,24 @@ const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
 if(!pattern0.test(data4)){
-validate115.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate117.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data4.length > 64 && func2(data4) > 64){
-validate115.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate117.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data4.length < 1){
-validate115.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate117.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate115.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8712,12 +9232,12 @@ func4(data5, data, "projectId");
 if(errors === _errs16){
 if(typeof data5 === "string"){
 if(!pattern1.test(data5)){
-validate115.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate117.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate115.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8734,18 +9254,18 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data6 === "string"){
 if(data6.length > 255 && func2(data6) > 255){
-validate115.errors = [{instancePath:instancePath+"/strangers",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+validate117.errors = [{instancePath:instancePath+"/strangers",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data6.length < 1){
-validate115.errors = [{instancePath:instancePath+"/strangers",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate117.errors = [{instancePath:instancePath+"/strangers",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate115.errors = [{instancePath:instancePath+"/strangers",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/strangers",schemaPath:"spec://protocol/#/$defs/UserId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8762,18 +9282,18 @@ const _errs22 = errors;
 if(errors === _errs22){
 if(typeof data7 === "string"){
 if(data7.length > 100 && func2(data7) > 100){
-validate115.errors = [{instancePath:instancePath+"/label",schemaPath:"spec://protocol/#/$defs/LinearName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate117.errors = [{instancePath:instancePath+"/label",schemaPath:"spec://protocol/#/$defs/LinearName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data7.length < 1){
-validate115.errors = [{instancePath:instancePath+"/label",schemaPath:"spec://protocol/#/$defs/LinearName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate117.errors = [{instancePath:instancePath+"/label",schemaPath:"spec://protocol/#/$defs/LinearName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate115.errors = [{instancePath:instancePath+"/label",schemaPath:"spec://protocol/#/$defs/LinearName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/label",schemaPath:"spec://protocol/#/$defs/LinearName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8790,18 +9310,18 @@ const _errs25 = errors;
 if(errors === _errs25){
 if(typeof data8 === "string"){
 if(data8.length > 100 && func2(data8) > 100){
-validate115.errors = [{instancePath:instancePath+"/workingState",schemaPath:"spec://protocol/#/$defs/LinearName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate117.errors = [{instancePath:instancePath+"/workingState",schemaPath:"spec://protocol/#/$defs/LinearName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data8.length < 1){
-validate115.errors = [{instancePath:instancePath+"/workingState",schemaPath:"spec://protocol/#/$defs/LinearName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate117.errors = [{instancePath:instancePath+"/workingState",schemaPath:"spec://protocol/#/$defs/LinearName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate115.errors = [{instancePath:instancePath+"/workingState",schemaPath:"spec://protocol/#/$defs/LinearName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/workingState",schemaPath:"spec://protocol/#/$defs/LinearName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8818,18 +9338,18 @@ const _errs28 = errors;
 if(errors === _errs28){
 if(typeof data9 === "string"){
 if(data9.length > 100 && func2(data9) > 100){
-validate115.errors = [{instancePath:instancePath+"/doneState",schemaPath:"spec://protocol/#/$defs/LinearName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate117.errors = [{instancePath:instancePath+"/doneState",schemaPath:"spec://protocol/#/$defs/LinearName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data9.length < 1){
-validate115.errors = [{instancePath:instancePath+"/doneState",schemaPath:"spec://protocol/#/$defs/LinearName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate117.errors = [{instancePath:instancePath+"/doneState",schemaPath:"spec://protocol/#/$defs/LinearName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate115.errors = [{instancePath:instancePath+"/doneState",schemaPath:"spec://protocol/#/$defs/LinearName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate117.errors = [{instancePath:instancePath+"/doneState",schemaPath:"spec://protocol/#/$defs/LinearName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8849,35 +9369,35 @@ var valid0 = true;
 }
 }
 else {
-validate115.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate117.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate115.errors = vErrors;
+validate117.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksCreate_body = validate116;
-const schema230 = {"description":"Request body for creating a webhook.","type":"object","properties":{"url":{"$ref":"spec://protocol/#/$defs/WebhookUrl"},"types":{"$ref":"spec://protocol/#/$defs/EntryTypePrefixes"},"description":{"$ref":"spec://protocol/#/$defs/WebhookDescription"}},"required":["url","types"],"$id":"spec://export/WebhooksCreate_body"};
-const schema231 = {"description":"URL that receives POST requests, without a user name and fragment.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"};
-const schema234 = {"description":"Description of the purpose of a webhook.","type":"string","minLength":1,"maxLength":500};
-const pattern69 = new RegExp("^https?://[^\\s/?#@]+([/?][^\\s#]*)?$", "");
-const schema232 = {"description":"Prefixes of the types of entries that a webhook receives.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":50};
-const schema233 = {"description":"Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions.","type":"string","pattern":"^[a-z][a-z0-9_.]{0,99}$"};
-const pattern70 = new RegExp("^[a-z][a-z0-9_.]{0,99}$", "");
+export const WebhooksCreate_body = validate118;
+const schema240 = {"description":"Request body for creating a webhook.","type":"object","properties":{"url":{"$ref":"spec://protocol/#/$defs/WebhookUrl"},"types":{"$ref":"spec://protocol/#/$defs/EntryTypePrefixes"},"description":{"$ref":"spec://protocol/#/$defs/WebhookDescription"}},"required":["url","types"],"$id":"spec://export/WebhooksCreate_body"};
+const schema241 = {"description":"URL that receives POST requests, without a user name and fragment.","type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"};
+const schema244 = {"description":"Description of the purpose of a webhook.","type":"string","minLength":1,"maxLength":500};
+const pattern74 = new RegExp("^https?://[^\\s/?#@]+([/?][^\\s#]*)?$", "");
+const schema242 = {"description":"Prefixes of the types of entries that a webhook receives.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":50};
+const schema243 = {"description":"Prefix of entry types, for example `turn.failed`, or `session.` for everything that happens to sessions.","type":"string","pattern":"^[a-z][a-z0-9_.]{0,99}$"};
+const pattern75 = new RegExp("^[a-z][a-z0-9_.]{0,99}$", "");
 
-function validate117(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate119(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 50){
-validate117.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+validate119.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
 if(data.length < 1){
-validate117.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate119.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -8889,13 +9409,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern70.test(data0)){
-validate117.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
+if(!pattern75.test(data0)){
+validate119.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
 return false;
 }
 }
 else {
-validate117.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate119.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8908,16 +9428,16 @@ break;
 }
 }
 else {
-validate117.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate119.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate117.errors = vErrors;
+validate119.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate116(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate118(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -8925,7 +9445,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.url === undefined) && (missing0 = "url")) || ((data.types === undefined) && (missing0 = "types"))){
-validate116.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate118.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -8935,19 +9455,19 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern69.test(data0)){
-validate116.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"+"\""}];
+if(!pattern74.test(data0)){
+validate118.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 2000 && func2(data0) > 2000){
-validate116.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate118.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 }
 else {
-validate116.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate118.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -8959,8 +9479,8 @@ var valid0 = true;
 if(valid0){
 if(data.types !== undefined){
 const _errs4 = errors;
-if(!(validate117(data.types, {instancePath:instancePath+"/types",parentData:data,parentDataProperty:"types",rootData}))){
-vErrors = vErrors === null ? validate117.errors : vErrors.concat(validate117.errors);
+if(!(validate119(data.types, {instancePath:instancePath+"/types",parentData:data,parentDataProperty:"types",rootData}))){
+vErrors = vErrors === null ? validate119.errors : vErrors.concat(validate119.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs4 === errors;
@@ -8976,18 +9496,18 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 500 && func2(data2) > 500){
-validate116.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/WebhookDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+validate118.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/WebhookDescription/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate116.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/WebhookDescription/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate118.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/WebhookDescription/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate116.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/WebhookDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate118.errors = [{instancePath:instancePath+"/description",schemaPath:"spec://protocol/#/$defs/WebhookDescription/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9001,29 +9521,29 @@ var valid0 = true;
 }
 }
 else {
-validate116.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate118.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate116.errors = vErrors;
+validate118.errors = vErrors;
 return errors === 0;
 }
 
-export const WebhooksUpdate_body = validate119;
-const schema235 = {"description":"Request body for changing a webhook. Omitted fields stay unchanged.","type":"object","properties":{"url":{"$ref":"spec://protocol/#/$defs/WebhookUrl"},"types":{"$ref":"spec://protocol/#/$defs/EntryTypePrefixes"},"description":{"description":"New description; null to remove it.","anyOf":[{"$ref":"spec://protocol/#/$defs/WebhookDescription"},{"type":"null"}]},"enabled":{"description":"Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.","type":"boolean"}},"required":[],"$id":"spec://export/WebhooksUpdate_body"};
+export const WebhooksUpdate_body = validate121;
+const schema245 = {"description":"Request body for changing a webhook. Omitted fields stay unchanged.","type":"object","properties":{"url":{"$ref":"spec://protocol/#/$defs/WebhookUrl"},"types":{"$ref":"spec://protocol/#/$defs/EntryTypePrefixes"},"description":{"description":"New description; null to remove it.","anyOf":[{"$ref":"spec://protocol/#/$defs/WebhookDescription"},{"type":"null"}]},"enabled":{"description":"Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.","type":"boolean"}},"required":[],"$id":"spec://export/WebhooksUpdate_body"};
 
-function validate120(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate122(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 50){
-validate120.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
+validate122.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 50},message:"must NOT have more than 50 items"}];
 return false;
 }
 else {
 if(data.length < 1){
-validate120.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate122.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -9035,13 +9555,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern70.test(data0)){
-validate120.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
+if(!pattern75.test(data0)){
+validate122.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
 return false;
 }
 }
 else {
-validate120.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate122.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9054,16 +9574,16 @@ break;
 }
 }
 else {
-validate120.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate122.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate120.errors = vErrors;
+validate122.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate119(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate121(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhooksUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -9075,19 +9595,19 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern69.test(data0)){
-validate119.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"+"\""}];
+if(!pattern74.test(data0)){
+validate121.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 2000 && func2(data0) > 2000){
-validate119.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate121.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 }
 else {
-validate119.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate121.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9099,8 +9619,8 @@ var valid0 = true;
 if(valid0){
 if(data.types !== undefined){
 const _errs4 = errors;
-if(!(validate120(data.types, {instancePath:instancePath+"/types",parentData:data,parentDataProperty:"types",rootData}))){
-vErrors = vErrors === null ? validate120.errors : vErrors.concat(validate120.errors);
+if(!(validate122(data.types, {instancePath:instancePath+"/types",parentData:data,parentDataProperty:"types",rootData}))){
+vErrors = vErrors === null ? validate122.errors : vErrors.concat(validate122.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs4 === errors;
@@ -9178,7 +9698,7 @@ else {
 vErrors.push(err4);
 }
 errors++;
-validate119.errors = vErrors;
+validate121.errors = vErrors;
 return false;
 }
 else {
@@ -9201,7 +9721,7 @@ if(valid0){
 if(data.enabled !== undefined){
 const _errs12 = errors;
 if(typeof data.enabled !== "boolean"){
-validate119.errors = [{instancePath:instancePath+"/enabled",schemaPath:"#/properties/enabled/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate121.errors = [{instancePath:instancePath+"/enabled",schemaPath:"#/properties/enabled/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs12 === errors;
@@ -9214,23 +9734,23 @@ var valid0 = true;
 }
 }
 else {
-validate119.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate121.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate119.errors = vErrors;
+validate121.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsCreate_body = validate122;
-const schema240 = {"description":"Request body for creating a tenant.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/TenantId"},"name":{"description":"Display name. The ID by default.","$ref":"spec://protocol/#/$defs/TenantName"},"note":{"description":"Empty by default.","$ref":"spec://protocol/#/$defs/TenantNote"}},"required":["id"],"$id":"spec://export/TenantsCreate_body"};
-const schema241 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
-const schema242 = {"description":"Display name of a tenant. It has no control characters, and no white space at its ends.","type":"string","minLength":1,"maxLength":100,"pattern":"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"};
-const schema243 = {"description":"Text about a tenant that only operators see, for example the reason of a suspension.","type":"string","maxLength":2000};
-const pattern73 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", "");
-const pattern74 = new RegExp("^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$", "");
+export const TenantsCreate_body = validate124;
+const schema250 = {"description":"Request body for creating a tenant.","type":"object","properties":{"id":{"$ref":"spec://protocol/#/$defs/TenantId"},"name":{"description":"Display name. The ID by default.","$ref":"spec://protocol/#/$defs/TenantName"},"note":{"description":"Empty by default.","$ref":"spec://protocol/#/$defs/TenantNote"}},"required":["id"],"$id":"spec://export/TenantsCreate_body"};
+const schema251 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
+const schema252 = {"description":"Display name of a tenant. It has no control characters, and no white space at its ends.","type":"string","minLength":1,"maxLength":100,"pattern":"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"};
+const schema253 = {"description":"Text about a tenant that only operators see, for example the reason of a suspension.","type":"string","maxLength":2000};
+const pattern78 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", "");
+const pattern79 = new RegExp("^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$", "");
 
-function validate122(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate124(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -9238,7 +9758,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.id === undefined) && (missing0 = "id")){
-validate122.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate124.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9248,13 +9768,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern73.test(data0)){
-validate122.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+if(!pattern78.test(data0)){
+validate124.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
 return false;
 }
 }
 else {
-validate122.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate124.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9270,25 +9790,25 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern74.test(data1)){
-validate122.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
+if(!pattern79.test(data1)){
+validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 100 && func2(data1) > 100){
-validate122.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate122.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate122.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9305,12 +9825,12 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(data2.length > 2000 && func2(data2) > 2000){
-validate122.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate124.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate122.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate124.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9324,18 +9844,18 @@ var valid0 = true;
 }
 }
 else {
-validate122.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate124.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate122.errors = vErrors;
+validate124.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsUpdate_body = validate123;
-const schema244 = {"description":"Request body for changing a tenant. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/TenantName"},"note":{"$ref":"spec://protocol/#/$defs/TenantNote"}},"required":[],"$id":"spec://export/TenantsUpdate_body"};
+export const TenantsUpdate_body = validate125;
+const schema254 = {"description":"Request body for changing a tenant. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/TenantName"},"note":{"$ref":"spec://protocol/#/$defs/TenantNote"}},"required":[],"$id":"spec://export/TenantsUpdate_body"};
 
-function validate123(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate125(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -9347,25 +9867,25 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern74.test(data0)){
-validate123.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
+if(!pattern79.test(data0)){
+validate125.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func2(data0) > 100){
-validate123.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate125.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate123.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate125.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate123.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate125.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9382,12 +9902,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 2000 && func2(data1) > 2000){
-validate123.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate125.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate123.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate125.errors = [{instancePath:instancePath+"/note",schemaPath:"spec://protocol/#/$defs/TenantNote/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9399,18 +9919,18 @@ var valid0 = true;
 }
 }
 else {
-validate123.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate125.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate123.errors = vErrors;
+validate125.errors = vErrors;
 return errors === 0;
 }
 
-export const TenantsPurge_body = validate124;
-const schema247 = {"description":"Request body for purging a tenant.","type":"object","properties":{"name":{"description":"The current name of the tenant, as a confirmation.","$ref":"spec://protocol/#/$defs/TenantName"}},"required":["name"],"$id":"spec://export/TenantsPurge_body"};
+export const TenantsPurge_body = validate126;
+const schema257 = {"description":"Request body for purging a tenant.","type":"object","properties":{"name":{"description":"The current name of the tenant, as a confirmation.","$ref":"spec://protocol/#/$defs/TenantName"}},"required":["name"],"$id":"spec://export/TenantsPurge_body"};
 
-function validate124(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate126(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TenantsPurge_body" */;
 let vErrors = null;
 let errors = 0;
@@ -9418,7 +9938,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate124.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate126.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9427,25 +9947,25 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern74.test(data0)){
-validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
+if(!pattern79.test(data0)){
+validate126.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 100 && func2(data0) > 100){
-validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+validate126.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate126.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate124.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate126.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9453,28 +9973,28 @@ return false;
 }
 }
 else {
-validate124.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate126.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate124.errors = vErrors;
+validate126.errors = vErrors;
 return errors === 0;
 }
 
-export const FlagsWrite_body = validate125;
-const schema249 = {"description":"All flags of the gateway.","type":"object","properties":{"flags":{"description":"Flags with different names. Responses order them by name.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Flag"},"maxItems":200}},"required":["flags"],"$id":"spec://export/FlagsWrite_body"};
-const schema250 = {"description":"A switch that is on for a share of the tenants.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/FlagName"},"percentage":{"description":"Share of the tenants for which the flag is on, in percent. A hash of the flag's name and the tenant's ID selects them, so raising the\npercentage switches the flag off for none.","type":"number","minimum":0,"maximum":100},"description":{"description":"Purpose of the flag.","type":"string","maxLength":2000},"onFor":{"description":"Tenants for which the flag is on, whatever the percentage.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000},"offFor":{"description":"Tenants for which the flag is off, whatever the percentage.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name","percentage"]};
-const schema251 = {"description":"Name of a flag, for example `new-editor`.","type":"string","pattern":"^[a-z][a-z0-9._-]{0,63}$"};
-const pattern77 = new RegExp("^[a-z][a-z0-9._-]{0,63}$", "");
+export const FlagsWrite_body = validate127;
+const schema259 = {"description":"All flags of the gateway.","type":"object","properties":{"flags":{"description":"Flags with different names. Responses order them by name.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Flag"},"maxItems":200}},"required":["flags"],"$id":"spec://export/FlagsWrite_body"};
+const schema260 = {"description":"A switch that is on for a share of the tenants.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/FlagName"},"percentage":{"description":"Share of the tenants for which the flag is on, in percent. A hash of the flag's name and the tenant's ID selects them, so raising the\npercentage switches the flag off for none.","type":"number","minimum":0,"maximum":100},"description":{"description":"Purpose of the flag.","type":"string","maxLength":2000},"onFor":{"description":"Tenants for which the flag is on, whatever the percentage.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000},"offFor":{"description":"Tenants for which the flag is off, whatever the percentage.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name","percentage"]};
+const schema261 = {"description":"Name of a flag, for example `new-editor`.","type":"string","pattern":"^[a-z][a-z0-9._-]{0,63}$"};
+const pattern82 = new RegExp("^[a-z][a-z0-9._-]{0,63}$", "");
 
-function validate126(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate128(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.name === undefined) && (missing0 = "name")) || ((data.percentage === undefined) && (missing0 = "percentage"))){
-validate126.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate128.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9484,13 +10004,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern77.test(data0)){
-validate126.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/FlagName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[a-z][a-z0-9._-]{0,63}$"+"\""}];
+if(!pattern82.test(data0)){
+validate128.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/FlagName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[a-z][a-z0-9._-]{0,63}$"+"\""}];
 return false;
 }
 }
 else {
-validate126.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/FlagName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate128.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/FlagName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9506,18 +10026,18 @@ const _errs4 = errors;
 if(errors === _errs4){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 100 || isNaN(data1)){
-validate126.errors = [{instancePath:instancePath+"/percentage",schemaPath:"#/properties/percentage/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
+validate128.errors = [{instancePath:instancePath+"/percentage",schemaPath:"#/properties/percentage/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
 return false;
 }
 else {
 if(data1 < 0 || isNaN(data1)){
-validate126.errors = [{instancePath:instancePath+"/percentage",schemaPath:"#/properties/percentage/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
+validate128.errors = [{instancePath:instancePath+"/percentage",schemaPath:"#/properties/percentage/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
 else {
-validate126.errors = [{instancePath:instancePath+"/percentage",schemaPath:"#/properties/percentage/type",keyword:"type",params:{type: "number"},message:"must be number"}];
+validate128.errors = [{instancePath:instancePath+"/percentage",schemaPath:"#/properties/percentage/type",keyword:"type",params:{type: "number"},message:"must be number"}];
 return false;
 }
 }
@@ -9533,12 +10053,12 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 2000 && func2(data2) > 2000){
-validate126.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate128.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 }
 else {
-validate126.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate128.errors = [{instancePath:instancePath+"/description",schemaPath:"#/properties/description/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9554,7 +10074,7 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(Array.isArray(data3)){
 if(data3.length > 1000){
-validate126.errors = [{instancePath:instancePath+"/onFor",schemaPath:"#/properties/onFor/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+validate128.errors = [{instancePath:instancePath+"/onFor",schemaPath:"#/properties/onFor/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
 return false;
 }
 else {
@@ -9566,13 +10086,13 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data4 === "string"){
-if(!pattern73.test(data4)){
-validate126.errors = [{instancePath:instancePath+"/onFor/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+if(!pattern78.test(data4)){
+validate128.errors = [{instancePath:instancePath+"/onFor/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
 return false;
 }
 }
 else {
-validate126.errors = [{instancePath:instancePath+"/onFor/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate128.errors = [{instancePath:instancePath+"/onFor/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9584,7 +10104,7 @@ break;
 }
 }
 else {
-validate126.errors = [{instancePath:instancePath+"/onFor",schemaPath:"#/properties/onFor/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate128.errors = [{instancePath:instancePath+"/onFor",schemaPath:"#/properties/onFor/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -9600,7 +10120,7 @@ const _errs13 = errors;
 if(errors === _errs13){
 if(Array.isArray(data5)){
 if(data5.length > 1000){
-validate126.errors = [{instancePath:instancePath+"/offFor",schemaPath:"#/properties/offFor/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
+validate128.errors = [{instancePath:instancePath+"/offFor",schemaPath:"#/properties/offFor/maxItems",keyword:"maxItems",params:{limit: 1000},message:"must NOT have more than 1000 items"}];
 return false;
 }
 else {
@@ -9612,13 +10132,13 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data6 === "string"){
-if(!pattern73.test(data6)){
-validate126.errors = [{instancePath:instancePath+"/offFor/" + i1,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+if(!pattern78.test(data6)){
+validate128.errors = [{instancePath:instancePath+"/offFor/" + i1,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
 return false;
 }
 }
 else {
-validate126.errors = [{instancePath:instancePath+"/offFor/" + i1,schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate128.errors = [{instancePath:instancePath+"/offFor/" + i1,schemaPath:"spec://protocol/#/$defs/TenantId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9630,7 +10150,7 @@ break;
 }
 }
 else {
-validate126.errors = [{instancePath:instancePath+"/offFor",schemaPath:"#/properties/offFor/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate128.errors = [{instancePath:instancePath+"/offFor",schemaPath:"#/properties/offFor/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -9646,16 +10166,16 @@ var valid0 = true;
 }
 }
 else {
-validate126.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate128.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate126.errors = vErrors;
+validate128.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate125(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate127(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/FlagsWrite_body" */;
 let vErrors = null;
 let errors = 0;
@@ -9663,7 +10183,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.flags === undefined) && (missing0 = "flags")){
-validate125.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate127.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9673,7 +10193,7 @@ const _errs1 = errors;
 if(errors === _errs1){
 if(Array.isArray(data0)){
 if(data0.length > 200){
-validate125.errors = [{instancePath:instancePath+"/flags",schemaPath:"#/properties/flags/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
+validate127.errors = [{instancePath:instancePath+"/flags",schemaPath:"#/properties/flags/maxItems",keyword:"maxItems",params:{limit: 200},message:"must NOT have more than 200 items"}];
 return false;
 }
 else {
@@ -9681,8 +10201,8 @@ var valid1 = true;
 const len0 = data0.length;
 for(let i0=0; i0<len0; i0++){
 const _errs3 = errors;
-if(!(validate126(data0[i0], {instancePath:instancePath+"/flags/" + i0,parentData:data0,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate126.errors : vErrors.concat(validate126.errors);
+if(!(validate128(data0[i0], {instancePath:instancePath+"/flags/" + i0,parentData:data0,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate128.errors : vErrors.concat(validate128.errors);
 errors = vErrors.length;
 }
 var valid1 = _errs3 === errors;
@@ -9693,7 +10213,7 @@ break;
 }
 }
 else {
-validate125.errors = [{instancePath:instancePath+"/flags",schemaPath:"#/properties/flags/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate127.errors = [{instancePath:instancePath+"/flags",schemaPath:"#/properties/flags/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -9701,20 +10221,20 @@ return false;
 }
 }
 else {
-validate125.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate127.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate125.errors = vErrors;
+validate127.errors = vErrors;
 return errors === 0;
 }
 
-export const BillingGrant_body = validate128;
-const schema254 = {"description":"Request body for granting credits.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"note":{"description":"Reason of the grant, for example the number of an invoice.","type":"string","maxLength":500,"default":""}},"required":["amount"],"$id":"spec://export/BillingGrant_body"};
-const schema255 = {"description":"Positive amount of credits, exact to a millionth.","type":"string","pattern":"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"};
-const pattern80 = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$", "");
+export const BillingGrant_body = validate130;
+const schema264 = {"description":"Request body for granting credits.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"note":{"description":"Reason of the grant, for example the number of an invoice.","type":"string","maxLength":500,"default":""}},"required":["amount"],"$id":"spec://export/BillingGrant_body"};
+const schema265 = {"description":"Positive amount of credits, exact to a millionth.","type":"string","pattern":"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"};
+const pattern85 = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$", "");
 
-function validate128(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate130(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/BillingGrant_body" */;
 let vErrors = null;
 let errors = 0;
@@ -9725,7 +10245,7 @@ data.note = "";
 }
 let missing0;
 if((data.amount === undefined) && (missing0 = "amount")){
-validate128.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate130.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -9735,13 +10255,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern80.test(data0)){
-validate128.errors = [{instancePath:instancePath+"/amount",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern85.test(data0)){
+validate130.errors = [{instancePath:instancePath+"/amount",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
 return false;
 }
 }
 else {
-validate128.errors = [{instancePath:instancePath+"/amount",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate130.errors = [{instancePath:instancePath+"/amount",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9756,12 +10276,12 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 500 && func2(data1) > 500){
-validate128.errors = [{instancePath:instancePath+"/note",schemaPath:"#/properties/note/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+validate130.errors = [{instancePath:instancePath+"/note",schemaPath:"#/properties/note/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 }
 else {
-validate128.errors = [{instancePath:instancePath+"/note",schemaPath:"#/properties/note/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate130.errors = [{instancePath:instancePath+"/note",schemaPath:"#/properties/note/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9770,20 +10290,20 @@ var valid0 = _errs4 === errors;
 }
 }
 else {
-validate128.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate130.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate128.errors = vErrors;
+validate130.errors = vErrors;
 return errors === 0;
 }
 
-export const BillingWriteBudget_body = validate129;
-const schema256 = {"description":"Budget of a tenant. It applies to the turns of agents that have a price, whether or not they are charged.","type":"object","properties":{"tenant":{"description":"Limits for the tenant as a whole.","$ref":"spec://protocol/#/$defs/SpendingLimits"},"eachMember":{"description":"Default limits for members without individual ones.","$ref":"spec://protocol/#/$defs/SpendingLimits"},"members":{"description":"Limits for certain members, by user ID. At most `memberLimits`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/SpendingLimits"}}},"required":[],"$id":"spec://export/BillingWriteBudget_body"};
-const schema257 = {"description":"Limits by day and month.","type":"object","properties":{"day":{"$ref":"spec://protocol/#/$defs/SpendingLimit"},"month":{"$ref":"spec://protocol/#/$defs/SpendingLimit"}},"required":[]};
-const schema258 = {"description":"Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted.","type":"object","properties":{"soft":{"description":"Amount above which the journal gets an entry `budget.exceeded`, once in each day or month.","$ref":"spec://protocol/#/$defs/CreditAmount"},"hard":{"description":"Amount that is not exceeded: turns that would exceed it fail with `BUDGET_EXCEEDED`.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":[]};
+export const BillingWriteBudget_body = validate131;
+const schema266 = {"description":"Budget of a tenant. It applies to the turns of agents that have a price, whether or not they are charged.","type":"object","properties":{"tenant":{"description":"Limits for the tenant as a whole.","$ref":"spec://protocol/#/$defs/SpendingLimits"},"eachMember":{"description":"Default limits for members without individual ones.","$ref":"spec://protocol/#/$defs/SpendingLimits"},"members":{"description":"Limits for certain members, by user ID. At most `memberLimits`.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/SpendingLimits"}}},"required":[],"$id":"spec://export/BillingWriteBudget_body"};
+const schema267 = {"description":"Limits by day and month.","type":"object","properties":{"day":{"$ref":"spec://protocol/#/$defs/SpendingLimit"},"month":{"$ref":"spec://protocol/#/$defs/SpendingLimit"}},"required":[]};
+const schema268 = {"description":"Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted.","type":"object","properties":{"soft":{"description":"Amount above which the journal gets an entry `budget.exceeded`, once in each day or month.","$ref":"spec://protocol/#/$defs/CreditAmount"},"hard":{"description":"Amount that is not exceeded: turns that would exceed it fail with `BUDGET_EXCEEDED`.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":[]};
 
-function validate131(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate133(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -9794,13 +10314,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern80.test(data0)){
-validate131.errors = [{instancePath:instancePath+"/soft",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern85.test(data0)){
+validate133.errors = [{instancePath:instancePath+"/soft",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
 return false;
 }
 }
 else {
-validate131.errors = [{instancePath:instancePath+"/soft",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate133.errors = [{instancePath:instancePath+"/soft",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9816,13 +10336,13 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern80.test(data1)){
-validate131.errors = [{instancePath:instancePath+"/hard",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern85.test(data1)){
+validate133.errors = [{instancePath:instancePath+"/hard",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
 return false;
 }
 }
 else {
-validate131.errors = [{instancePath:instancePath+"/hard",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate133.errors = [{instancePath:instancePath+"/hard",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -9834,24 +10354,24 @@ var valid0 = true;
 }
 }
 else {
-validate131.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate133.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate131.errors = vErrors;
+validate133.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate130(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate132(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.day !== undefined){
 const _errs1 = errors;
-if(!(validate131(data.day, {instancePath:instancePath+"/day",parentData:data,parentDataProperty:"day",rootData}))){
-vErrors = vErrors === null ? validate131.errors : vErrors.concat(validate131.errors);
+if(!(validate133(data.day, {instancePath:instancePath+"/day",parentData:data,parentDataProperty:"day",rootData}))){
+vErrors = vErrors === null ? validate133.errors : vErrors.concat(validate133.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -9862,8 +10382,8 @@ var valid0 = true;
 if(valid0){
 if(data.month !== undefined){
 const _errs2 = errors;
-if(!(validate131(data.month, {instancePath:instancePath+"/month",parentData:data,parentDataProperty:"month",rootData}))){
-vErrors = vErrors === null ? validate131.errors : vErrors.concat(validate131.errors);
+if(!(validate133(data.month, {instancePath:instancePath+"/month",parentData:data,parentDataProperty:"month",rootData}))){
+vErrors = vErrors === null ? validate133.errors : vErrors.concat(validate133.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs2 === errors;
@@ -9874,16 +10394,16 @@ var valid0 = true;
 }
 }
 else {
-validate130.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate132.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate130.errors = vErrors;
+validate132.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate129(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate131(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/BillingWriteBudget_body" */;
 let vErrors = null;
 let errors = 0;
@@ -9891,8 +10411,8 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 if(data.tenant !== undefined){
 const _errs1 = errors;
-if(!(validate130(data.tenant, {instancePath:instancePath+"/tenant",parentData:data,parentDataProperty:"tenant",rootData}))){
-vErrors = vErrors === null ? validate130.errors : vErrors.concat(validate130.errors);
+if(!(validate132(data.tenant, {instancePath:instancePath+"/tenant",parentData:data,parentDataProperty:"tenant",rootData}))){
+vErrors = vErrors === null ? validate132.errors : vErrors.concat(validate132.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -9903,8 +10423,8 @@ var valid0 = true;
 if(valid0){
 if(data.eachMember !== undefined){
 const _errs2 = errors;
-if(!(validate130(data.eachMember, {instancePath:instancePath+"/eachMember",parentData:data,parentDataProperty:"eachMember",rootData}))){
-vErrors = vErrors === null ? validate130.errors : vErrors.concat(validate130.errors);
+if(!(validate132(data.eachMember, {instancePath:instancePath+"/eachMember",parentData:data,parentDataProperty:"eachMember",rootData}))){
+vErrors = vErrors === null ? validate132.errors : vErrors.concat(validate132.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs2 === errors;
@@ -9920,8 +10440,8 @@ if(errors === _errs3){
 if(data2 && typeof data2 == "object" && !Array.isArray(data2)){
 for(const key0 in data2){
 const _errs6 = errors;
-if(!(validate130(data2[key0], {instancePath:instancePath+"/members/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data2,parentDataProperty:key0,rootData}))){
-vErrors = vErrors === null ? validate130.errors : vErrors.concat(validate130.errors);
+if(!(validate132(data2[key0], {instancePath:instancePath+"/members/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data2,parentDataProperty:key0,rootData}))){
+vErrors = vErrors === null ? validate132.errors : vErrors.concat(validate132.errors);
 errors = vErrors.length;
 }
 var valid1 = _errs6 === errors;
@@ -9931,7 +10451,7 @@ break;
 }
 }
 else {
-validate129.errors = [{instancePath:instancePath+"/members",schemaPath:"#/properties/members/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate131.errors = [{instancePath:instancePath+"/members",schemaPath:"#/properties/members/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -9944,40 +10464,40 @@ var valid0 = true;
 }
 }
 else {
-validate129.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate131.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate129.errors = vErrors;
+validate131.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsCreate_body = validate137;
-const schema261 = {"description":"Request body for creating an automation.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work. By default that of the project, or the default agent of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of the sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"prompt":{"description":"Prompt of each run. Required unless there are `steps`.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession","default":"new"},"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers","default":[]},"webhookSecret":{"description":"Secret of the webhook trigger. Required for every scheme except `none`.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"description":"By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.","$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy","default":"one"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes","default":60},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport","default":"never"},"maxCost":{"description":"Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if\nan agent of the automation has no price.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":["name"],"$id":"spec://export/AutomationsCreate_body"};
-const schema262 = {"description":"Name of an automation.","type":"string","minLength":1,"maxLength":200};
-const schema265 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
-const schema289 = {"description":"Session in which runs work: one session of the automation's own, which continues the conversation, or a new one for each run.","type":"string","enum":["own","new"]};
-const schema307 = {"description":"Secret with which a service signs its requests. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
-const schema308 = {"description":"Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. If 100 runs have not\nended, a webhook fails with `RATE_LIMITED`, so that its sender can repeat it, and any other run is skipped.","type":"string","enum":["skip","queue","allow"]};
-const schema309 = {"description":"Rule for runs that were missed by more than a minute because the gateway was not running: start none, the newest one, or up to ten, the\noldest first.","type":"string","enum":["none","one","all"]};
-const schema310 = {"description":"Maximum duration of a run in minutes. A run that exceeds it is stopped and fails. Time in which a workflow waits for the decision of a person\ndoes not count.","type":"integer","minimum":1,"maximum":1440};
-const schema311 = {"description":"Rule for sending the answer of the agent to the creator of an automation, by the channels of their notification settings: never, always, or\nunless there is nothing to report. For the last one, the gateway asks the agent to answer `NOTHING_TO_REPORT` if there is nothing that\nsomebody has to know.","type":"string","enum":["never","always","findings"]};
-const schema266 = {"description":"Steps of a workflow. Each follows all steps to which it refers.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationStep"},"minItems":1,"maxItems":20};
-const schema267 = {"description":"Step of a workflow.","if":{"$ref":"spec://plain/#/$defs/AgentStep"},"then":{"$ref":"spec://protocol/#/$defs/AgentStep"},"else":{"if":{"$ref":"spec://plain/#/$defs/ApprovalStep"},"then":{"$ref":"spec://protocol/#/$defs/ApprovalStep"},"else":{"anyOf":[{"$ref":"spec://plain/#/$defs/AgentStep"},{"$ref":"spec://plain/#/$defs/ApprovalStep"}]}}};
-const schema269 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://plain/#/$defs/StepName"},"after":{"$ref":"spec://plain/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://plain/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://plain/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://plain/#/$defs/StepName"}},"required":["type","name","prompt"]};
-const schema270 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
-const schema273 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
-const schema274 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
-const pattern85 = new RegExp("^[a-z][a-z0-9_]{0,39}$", "");
-const schema271 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://plain/#/$defs/StepName"},"maxItems":20};
+export const AutomationsCreate_body = validate139;
+const schema271 = {"description":"Request body for creating an automation.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work. By default that of the project, or the default agent of the gateway.","$ref":"spec://protocol/#/$defs/AgentType"},"projectId":{"description":"Project of the sessions.","$ref":"spec://protocol/#/$defs/ProjectId"},"prompt":{"description":"Prompt of each run. Required unless there are `steps`.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"Steps of a workflow, in place of `prompt`. They have their own sessions for each run, whatever `session` is.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession","default":"new"},"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers","default":[]},"webhookSecret":{"description":"Secret of the webhook trigger. Required for every scheme except `none`.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"description":"By default `queue` if a trigger is an event or a webhook, because each of these brings work of its own; otherwise `skip`.","$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy","default":"one"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes","default":60},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport","default":"never"},"maxCost":{"description":"Maximum cost of a run in credits, whether or not they are charged. By default there is no limit. Fails with `INVALID_MESSAGE` if\nan agent of the automation has no price.","$ref":"spec://protocol/#/$defs/CreditAmount"}},"required":["name"],"$id":"spec://export/AutomationsCreate_body"};
+const schema272 = {"description":"Name of an automation.","type":"string","minLength":1,"maxLength":200};
+const schema275 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
+const schema299 = {"description":"Session in which runs work: one session of the automation's own, which continues the conversation, or a new one for each run.","type":"string","enum":["own","new"]};
+const schema317 = {"description":"Secret with which a service signs its requests. It is stored encrypted and never returned.","type":"string","minLength":1,"maxLength":2000};
+const schema318 = {"description":"Rule for a run that is due while an earlier one has not ended: skip it, start it afterwards, or start it at once. If 100 runs have not\nended, a webhook fails with `RATE_LIMITED`, so that its sender can repeat it, and any other run is skipped.","type":"string","enum":["skip","queue","allow"]};
+const schema319 = {"description":"Rule for runs that were missed by more than a minute because the gateway was not running: start none, the newest one, or up to ten, the\noldest first.","type":"string","enum":["none","one","all"]};
+const schema320 = {"description":"Maximum duration of a run in minutes. A run that exceeds it is stopped and fails. Time in which a workflow waits for the decision of a person\ndoes not count.","type":"integer","minimum":1,"maximum":1440};
+const schema321 = {"description":"Rule for sending the answer of the agent to the creator of an automation, by the channels of their notification settings: never, always, or\nunless there is nothing to report. For the last one, the gateway asks the agent to answer `NOTHING_TO_REPORT` if there is nothing that\nsomebody has to know.","type":"string","enum":["never","always","findings"]};
+const schema276 = {"description":"Steps of a workflow. Each follows all steps to which it refers.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationStep"},"minItems":1,"maxItems":20};
+const schema277 = {"description":"Step of a workflow.","if":{"$ref":"spec://plain/#/$defs/AgentStep"},"then":{"$ref":"spec://protocol/#/$defs/AgentStep"},"else":{"if":{"$ref":"spec://plain/#/$defs/ApprovalStep"},"then":{"$ref":"spec://protocol/#/$defs/ApprovalStep"},"else":{"anyOf":[{"$ref":"spec://plain/#/$defs/AgentStep"},{"$ref":"spec://plain/#/$defs/ApprovalStep"}]}}};
+const schema279 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://plain/#/$defs/StepName"},"after":{"$ref":"spec://plain/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://plain/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://plain/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://plain/#/$defs/StepName"}},"required":["type","name","prompt"]};
+const schema280 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
+const schema283 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
+const schema284 = {"description":"Prompt of each run. Placeholders are replaced with data of the trigger, always as plain text: `{{time}}` with the planned time,\n`{{event.subject}}` with a field of the journal's entry, `{{body.issue.title}}` with a field of a webhook's body.","type":"string","minLength":1,"maxLength":100000};
+const pattern90 = new RegExp("^[a-z][a-z0-9_]{0,39}$", "");
+const schema281 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://plain/#/$defs/StepName"},"maxItems":20};
 
-function validate142(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate144(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 20){
-validate142.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate144.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
@@ -9989,13 +10509,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern85.test(data0)){
-validate142.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern90.test(data0)){
+validate144.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate142.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate144.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10007,23 +10527,23 @@ break;
 }
 }
 else {
-validate142.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate144.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate142.errors = vErrors;
+validate144.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate141(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate143(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.prompt === undefined) && (missing0 = "prompt"))){
-validate141.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate143.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -10031,11 +10551,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate141.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate143.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("agent" !== data0){
-validate141.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "agent"},message:"must be equal to constant"}];
+validate143.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "agent"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -10050,13 +10570,13 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern85.test(data1)){
-validate141.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern90.test(data1)){
+validate143.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate141.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate143.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10068,8 +10588,8 @@ var valid0 = true;
 if(valid0){
 if(data.after !== undefined){
 const _errs6 = errors;
-if(!(validate142(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
-vErrors = vErrors === null ? validate142.errors : vErrors.concat(validate142.errors);
+if(!(validate144(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
+vErrors = vErrors === null ? validate144.errors : vErrors.concat(validate144.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs6 === errors;
@@ -10085,24 +10605,24 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
-validate141.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate143.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 64 && func2(data3) > 64){
-validate141.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate143.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate141.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate143.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate141.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate143.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10119,18 +10639,18 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data4 === "string"){
 if(data4.length > 100000 && func2(data4) > 100000){
-validate141.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate143.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data4.length < 1){
-validate141.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate143.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate141.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate143.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10146,13 +10666,13 @@ const _errs13 = errors;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data5 === "string"){
-if(!pattern85.test(data5)){
-validate141.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern90.test(data5)){
+validate143.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate141.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate143.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10169,25 +10689,25 @@ var valid0 = true;
 }
 }
 else {
-validate141.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate143.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate141.errors = vErrors;
+validate143.errors = vErrors;
 return errors === 0;
 }
 
-const schema276 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://protocol/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://protocol/#/$defs/StepName"}},"required":["type","name","prompt"]};
-const schema277 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
-const schema278 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://protocol/#/$defs/StepName"},"maxItems":20};
+const schema286 = {"description":"Work of an agent. The step succeeds when the agent has ended its turn.","type":"object","properties":{"type":{"type":"string","const":"agent"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"agentType":{"description":"Agent that does the work. By default that of the automation.","$ref":"spec://protocol/#/$defs/AgentType"},"prompt":{"description":"Prompt of the step. In addition to the placeholders of automations, `{{steps.NAME.result}}` is replaced with the answer of an earlier\nagent, or with the comment of a person who has approved something.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"continues":{"description":"Earlier step whose session continues, with its agent and files. By default, the step has its own session.","$ref":"spec://protocol/#/$defs/StepName"}},"required":["type","name","prompt"]};
+const schema287 = {"description":"Name of a step, by which other steps refer to it.","type":"string","pattern":"^[a-z][a-z0-9_]{0,39}$"};
+const schema288 = {"description":"Earlier steps that have to succeed before a step starts. By default, this is the step before it. Steps that wait for the same ones work in\nparallel; with an empty list, a step starts at once.","type":"array","items":{"$ref":"spec://protocol/#/$defs/StepName"},"maxItems":20};
 
-function validate146(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate148(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 20){
-validate146.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate148.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
@@ -10199,13 +10719,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern85.test(data0)){
-validate146.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern90.test(data0)){
+validate148.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate146.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate148.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10217,23 +10737,23 @@ break;
 }
 }
 else {
-validate146.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate148.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate146.errors = vErrors;
+validate148.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate145(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate147(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.prompt === undefined) && (missing0 = "prompt"))){
-validate145.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate147.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -10241,11 +10761,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate145.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate147.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("agent" !== data0){
-validate145.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "agent"},message:"must be equal to constant"}];
+validate147.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "agent"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -10260,13 +10780,13 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern85.test(data1)){
-validate145.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern90.test(data1)){
+validate147.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate145.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate147.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10278,8 +10798,8 @@ var valid0 = true;
 if(valid0){
 if(data.after !== undefined){
 const _errs6 = errors;
-if(!(validate146(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
-vErrors = vErrors === null ? validate146.errors : vErrors.concat(validate146.errors);
+if(!(validate148(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
+vErrors = vErrors === null ? validate148.errors : vErrors.concat(validate148.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs6 === errors;
@@ -10295,24 +10815,24 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
-validate145.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate147.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 64 && func2(data3) > 64){
-validate145.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate147.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate145.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate147.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate145.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate147.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10329,18 +10849,18 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data4 === "string"){
 if(data4.length > 100000 && func2(data4) > 100000){
-validate145.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate147.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data4.length < 1){
-validate145.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate147.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate145.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate147.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10356,13 +10876,13 @@ const _errs13 = errors;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data5 === "string"){
-if(!pattern85.test(data5)){
-validate145.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern90.test(data5)){
+validate147.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate145.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate147.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10379,24 +10899,24 @@ var valid0 = true;
 }
 }
 else {
-validate145.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate147.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate145.errors = vErrors;
+validate147.errors = vErrors;
 return errors === 0;
 }
 
-const schema283 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://plain/#/$defs/StepName"},"after":{"$ref":"spec://plain/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://plain/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720}},"required":["type","name","question"]};
+const schema293 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://plain/#/$defs/StepName"},"after":{"$ref":"spec://plain/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://plain/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720}},"required":["type","name","question"]};
 
-function validate149(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate151(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.question === undefined) && (missing0 = "question"))){
-validate149.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate151.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -10404,11 +10924,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate149.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate151.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("approval" !== data0){
-validate149.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "approval"},message:"must be equal to constant"}];
+validate151.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "approval"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -10423,13 +10943,13 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern85.test(data1)){
-validate149.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern90.test(data1)){
+validate151.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate149.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate151.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10441,8 +10961,8 @@ var valid0 = true;
 if(valid0){
 if(data.after !== undefined){
 const _errs6 = errors;
-if(!(validate142(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
-vErrors = vErrors === null ? validate142.errors : vErrors.concat(validate142.errors);
+if(!(validate144(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
+vErrors = vErrors === null ? validate144.errors : vErrors.concat(validate144.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs6 === errors;
@@ -10458,18 +10978,18 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 100000 && func2(data3) > 100000){
-validate149.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate151.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate149.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate151.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate149.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate151.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10483,18 +11003,18 @@ if(data.withinHours !== undefined){
 let data4 = data.withinHours;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate149.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate151.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 720 || isNaN(data4)){
-validate149.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
+validate151.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
 return false;
 }
 else {
 if(data4 < 1 || isNaN(data4)){
-validate149.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate151.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -10512,17 +11032,17 @@ var valid0 = true;
 }
 }
 else {
-validate149.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate151.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate149.errors = vErrors;
+validate151.errors = vErrors;
 return errors === 0;
 }
 
-const schema286 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["type","name","question"]};
+const schema296 = {"description":"Decision of a person. The step succeeds when somebody approves it.","type":"object","properties":{"type":{"type":"string","const":"approval"},"name":{"$ref":"spec://protocol/#/$defs/StepName"},"after":{"$ref":"spec://protocol/#/$defs/EarlierSteps"},"question":{"description":"Question to the person, with the placeholders of a prompt.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"withinHours":{"description":"Time for the decision in hours. After it, the step counts as rejected.","type":"integer","minimum":1,"maximum":720,"default":168}},"required":["type","name","question"]};
 
-function validate152(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate154(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -10532,7 +11052,7 @@ data.withinHours = 168;
 }
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.question === undefined) && (missing0 = "question"))){
-validate152.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate154.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -10540,11 +11060,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate152.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate154.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("approval" !== data0){
-validate152.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "approval"},message:"must be equal to constant"}];
+validate154.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "approval"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -10559,13 +11079,13 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern85.test(data1)){
-validate152.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern90.test(data1)){
+validate154.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
 return false;
 }
 }
 else {
-validate152.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate154.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10577,8 +11097,8 @@ var valid0 = true;
 if(valid0){
 if(data.after !== undefined){
 const _errs6 = errors;
-if(!(validate146(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
-vErrors = vErrors === null ? validate146.errors : vErrors.concat(validate146.errors);
+if(!(validate148(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
+vErrors = vErrors === null ? validate148.errors : vErrors.concat(validate148.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs6 === errors;
@@ -10594,18 +11114,18 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(data3.length > 100000 && func2(data3) > 100000){
-validate152.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate154.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate152.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate154.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate152.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate154.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10618,18 +11138,18 @@ if(valid0){
 let data4 = data.withinHours;
 const _errs10 = errors;
 if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate152.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate154.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs10){
 if((typeof data4 == "number") && (isFinite(data4))){
 if(data4 > 720 || isNaN(data4)){
-validate152.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
+validate154.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
 return false;
 }
 else {
 if(data4 < 1 || isNaN(data4)){
-validate152.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate154.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -10643,23 +11163,23 @@ var valid0 = _errs10 === errors;
 }
 }
 else {
-validate152.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate154.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate152.errors = vErrors;
+validate154.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate139(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate141(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 let valid0 = true;
 const _errs1 = errors;
-if(!(validate141(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate141.errors : vErrors.concat(validate141.errors);
+if(!(validate143(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate143.errors : vErrors.concat(validate143.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs1 === errors;
@@ -10675,8 +11195,8 @@ vErrors = null;
 let ifClause0;
 if(_valid0){
 const _errs2 = errors;
-if(!(validate145(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate145.errors : vErrors.concat(validate145.errors);
+if(!(validate147(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate147.errors : vErrors.concat(validate147.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs2 === errors;
@@ -10688,8 +11208,8 @@ const _errs3 = errors;
 const _errs4 = errors;
 let valid1 = true;
 const _errs5 = errors;
-if(!(validate149(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate149.errors : vErrors.concat(validate149.errors);
+if(!(validate151(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate151.errors : vErrors.concat(validate151.errors);
 errors = vErrors.length;
 }
 var _valid1 = _errs5 === errors;
@@ -10705,8 +11225,8 @@ vErrors = null;
 let ifClause1;
 if(_valid1){
 const _errs6 = errors;
-if(!(validate152(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate152.errors : vErrors.concat(validate152.errors);
+if(!(validate154(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate154.errors : vErrors.concat(validate154.errors);
 errors = vErrors.length;
 }
 var _valid1 = _errs6 === errors;
@@ -10718,16 +11238,16 @@ const _errs7 = errors;
 const _errs8 = errors;
 let valid2 = false;
 const _errs9 = errors;
-if(!(validate141(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate141.errors : vErrors.concat(validate141.errors);
+if(!(validate143(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate143.errors : vErrors.concat(validate143.errors);
 errors = vErrors.length;
 }
 var _valid2 = _errs9 === errors;
 valid2 = valid2 || _valid2;
 if(!valid2){
 const _errs10 = errors;
-if(!(validate149(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate149.errors : vErrors.concat(validate149.errors);
+if(!(validate151(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate151.errors : vErrors.concat(validate151.errors);
 errors = vErrors.length;
 }
 var _valid2 = _errs10 === errors;
@@ -10742,7 +11262,7 @@ else {
 vErrors.push(err0);
 }
 errors++;
-validate139.errors = vErrors;
+validate141.errors = vErrors;
 return false;
 }
 else {
@@ -10769,7 +11289,7 @@ else {
 vErrors.push(err1);
 }
 errors++;
-validate139.errors = vErrors;
+validate141.errors = vErrors;
 return false;
 }
 var _valid0 = _errs3 === errors;
@@ -10785,26 +11305,26 @@ else {
 vErrors.push(err2);
 }
 errors++;
-validate139.errors = vErrors;
+validate141.errors = vErrors;
 return false;
 }
-validate139.errors = vErrors;
+validate141.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate138(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate140(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 20){
-validate138.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate140.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 if(data.length < 1){
-validate138.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate140.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -10812,8 +11332,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate139(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate139.errors : vErrors.concat(validate139.errors);
+if(!(validate141(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate141.errors : vErrors.concat(validate141.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -10825,27 +11345,27 @@ break;
 }
 }
 else {
-validate138.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate140.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate138.errors = vErrors;
+validate140.errors = vErrors;
 return errors === 0;
 }
 
-const schema290 = {"description":"Triggers of an automation. Without any, it runs only on request.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationTrigger"},"maxItems":10};
-const schema291 = {"description":"Condition for starting runs.","anyOf":[{"$ref":"spec://protocol/#/$defs/ScheduleTrigger"},{"$ref":"spec://protocol/#/$defs/IntervalTrigger"},{"$ref":"spec://protocol/#/$defs/EventTrigger"},{"$ref":"spec://protocol/#/$defs/WebhookTrigger"}]};
-const schema292 = {"description":"Starts runs by the clock of a time zone. When the clock goes forward, times that do not exist run when the gap ends. When it goes back, times\nthat occur twice run once. Patterns for every hour, or every second hour and so on, follow real time instead.","type":"object","properties":{"type":{"type":"string","const":"schedule"},"cron":{"$ref":"spec://protocol/#/$defs/CronPattern"},"timeZone":{"description":"Time zone of the pattern.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["type","cron","timeZone"]};
-const schema293 = {"description":"Cron pattern with five fields: minute, hour, day of the month, month, day of the week. For example, `0 9 * * MON-FRI` is 9:00 on\nweekdays.","type":"string","minLength":1,"maxLength":200};
+const schema300 = {"description":"Triggers of an automation. Without any, it runs only on request.","type":"array","items":{"$ref":"spec://protocol/#/$defs/AutomationTrigger"},"maxItems":10};
+const schema301 = {"description":"Condition for starting runs.","anyOf":[{"$ref":"spec://protocol/#/$defs/ScheduleTrigger"},{"$ref":"spec://protocol/#/$defs/IntervalTrigger"},{"$ref":"spec://protocol/#/$defs/EventTrigger"},{"$ref":"spec://protocol/#/$defs/WebhookTrigger"}]};
+const schema302 = {"description":"Starts runs by the clock of a time zone. When the clock goes forward, times that do not exist run when the gap ends. When it goes back, times\nthat occur twice run once. Patterns for every hour, or every second hour and so on, follow real time instead.","type":"object","properties":{"type":{"type":"string","const":"schedule"},"cron":{"$ref":"spec://protocol/#/$defs/CronPattern"},"timeZone":{"description":"Time zone of the pattern.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["type","cron","timeZone"]};
+const schema303 = {"description":"Cron pattern with five fields: minute, hour, day of the month, month, day of the week. For example, `0 9 * * MON-FRI` is 9:00 on\nweekdays.","type":"string","minLength":1,"maxLength":200};
 
-function validate161(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate163(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.type === undefined) && (missing0 = "type")) || ((data.cron === undefined) && (missing0 = "cron"))) || ((data.timeZone === undefined) && (missing0 = "timeZone"))){
-validate161.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate163.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -10853,11 +11373,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate161.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate163.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("schedule" !== data0){
-validate161.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "schedule"},message:"must be equal to constant"}];
+validate163.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "schedule"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -10873,18 +11393,18 @@ const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
 if(data1.length > 200 && func2(data1) > 200){
-validate161.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate163.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate161.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate163.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate161.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate163.errors = [{instancePath:instancePath+"/cron",schemaPath:"spec://protocol/#/$defs/CronPattern/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -10900,250 +11420,23 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern26.test(data2)){
-validate161.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
+if(!pattern31.test(data2)){
+validate163.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 64 && func2(data2) > 64){
-validate161.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate163.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 }
 }
 else {
-validate161.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate163.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-else {
-validate161.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate161.errors = vErrors;
-return errors === 0;
-}
-
-const schema295 = {"description":"Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their start\ninstead, on each day.","type":"object","properties":{"type":{"type":"string","const":"interval"},"seconds":{"description":"Time from one run to the next, in seconds.","type":"integer","minimum":1,"maximum":31536000},"activeHours":{"description":"Hours of the day in which runs may start. By default always.","$ref":"spec://protocol/#/$defs/ActiveHours"}},"required":["type","seconds"]};
-const schema296 = {"description":"Hours of the day in which runs may start.","type":"object","properties":{"from":{"description":"Start time.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"days":{"description":"Days on which the hours begin. By default all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Weekday"},"minItems":1,"maxItems":7},"timeZone":{"description":"Time zone of the hours.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["from","to","timeZone"]};
-const schema299 = {"description":"Day of the week.","type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
-
-function validate164(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((((data.from === undefined) && (missing0 = "from")) || ((data.to === undefined) && (missing0 = "to"))) || ((data.timeZone === undefined) && (missing0 = "timeZone"))){
-validate164.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.from !== undefined){
-let data0 = data.from;
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern24.test(data0)){
-validate164.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
-return false;
-}
-}
-else {
-validate164.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.to !== undefined){
-let data1 = data.to;
-const _errs4 = errors;
-const _errs5 = errors;
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(!pattern24.test(data1)){
-validate164.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
-return false;
-}
-}
-else {
-validate164.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs4 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.days !== undefined){
-let data2 = data.days;
-const _errs7 = errors;
-if(errors === _errs7){
-if(Array.isArray(data2)){
-if(data2.length > 7){
-validate164.errors = [{instancePath:instancePath+"/days",schemaPath:"#/properties/days/maxItems",keyword:"maxItems",params:{limit: 7},message:"must NOT have more than 7 items"}];
-return false;
-}
-else {
-if(data2.length < 1){
-validate164.errors = [{instancePath:instancePath+"/days",schemaPath:"#/properties/days/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
-return false;
-}
-else {
-var valid3 = true;
-const len0 = data2.length;
-for(let i0=0; i0<len0; i0++){
-let data3 = data2[i0];
-const _errs9 = errors;
-if(typeof data3 !== "string"){
-validate164.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec://protocol/#/$defs/Weekday/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((((((data3 === "MON") || (data3 === "TUE")) || (data3 === "WED")) || (data3 === "THU")) || (data3 === "FRI")) || (data3 === "SAT")) || (data3 === "SUN"))){
-validate164.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec://protocol/#/$defs/Weekday/enum",keyword:"enum",params:{allowedValues: schema299.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid3 = _errs9 === errors;
-if(!valid3){
-break;
-}
-}
-}
-}
-}
-else {
-validate164.errors = [{instancePath:instancePath+"/days",schemaPath:"#/properties/days/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-var valid0 = _errs7 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.timeZone !== undefined){
-let data4 = data.timeZone;
-const _errs12 = errors;
-const _errs13 = errors;
-if(errors === _errs13){
-if(typeof data4 === "string"){
-if(!pattern26.test(data4)){
-validate164.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
-return false;
-}
-else {
-if(data4.length > 64 && func2(data4) > 64){
-validate164.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-}
-}
-else {
-validate164.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs12 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-else {
-validate164.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate164.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate163(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if(((data.type === undefined) && (missing0 = "type")) || ((data.seconds === undefined) && (missing0 = "seconds"))){
-validate163.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate163.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("interval" !== data0){
-validate163.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "interval"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.seconds !== undefined){
-let data1 = data.seconds;
-const _errs3 = errors;
-if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-validate163.errors = [{instancePath:instancePath+"/seconds",schemaPath:"#/properties/seconds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs3){
-if((typeof data1 == "number") && (isFinite(data1))){
-if(data1 > 31536000 || isNaN(data1)){
-validate163.errors = [{instancePath:instancePath+"/seconds",schemaPath:"#/properties/seconds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 31536000},message:"must be <= 31536000"}];
-return false;
-}
-else {
-if(data1 < 1 || isNaN(data1)){
-validate163.errors = [{instancePath:instancePath+"/seconds",schemaPath:"#/properties/seconds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.activeHours !== undefined){
-const _errs5 = errors;
-if(!(validate164(data.activeHours, {instancePath:instancePath+"/activeHours",parentData:data,parentDataProperty:"activeHours",rootData}))){
-vErrors = vErrors === null ? validate164.errors : vErrors.concat(validate164.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs5 === errors;
 }
 else {
 var valid0 = true;
@@ -11161,16 +11454,162 @@ validate163.errors = vErrors;
 return errors === 0;
 }
 
-const schema301 = {"description":"Starts a run for each new entry of the tenant's journal that the creator of the automation may read. Automations can trigger each other, or\nthemselves: such a chain ends after three runs.","type":"object","properties":{"type":{"type":"string","const":"event"},"types":{"description":"Prefixes of the types of entries.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":20}},"required":["type","types"]};
+const schema305 = {"description":"Starts a run at regular intervals, first one interval after the triggers were set. With `activeHours`, the first run is at their start\ninstead, on each day.","type":"object","properties":{"type":{"type":"string","const":"interval"},"seconds":{"description":"Time from one run to the next, in seconds.","type":"integer","minimum":1,"maximum":31536000},"activeHours":{"description":"Hours of the day in which runs may start. By default always.","$ref":"spec://protocol/#/$defs/ActiveHours"}},"required":["type","seconds"]};
+const schema306 = {"description":"Hours of the day in which runs may start.","type":"object","properties":{"from":{"description":"Start time.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"to":{"description":"End. If it is not after `from`, it is on the next day.","$ref":"spec://protocol/#/$defs/TimeOfDay"},"days":{"description":"Days on which the hours begin. By default all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Weekday"},"minItems":1,"maxItems":7},"timeZone":{"description":"Time zone of the hours.","$ref":"spec://protocol/#/$defs/TimeZone"}},"required":["from","to","timeZone"]};
+const schema309 = {"description":"Day of the week.","type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
 
-function validate167(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate166(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((data.type === undefined) && (missing0 = "type")) || ((data.types === undefined) && (missing0 = "types"))){
-validate167.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+if((((data.from === undefined) && (missing0 = "from")) || ((data.to === undefined) && (missing0 = "to"))) || ((data.timeZone === undefined) && (missing0 = "timeZone"))){
+validate166.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.from !== undefined){
+let data0 = data.from;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern29.test(data0)){
+validate166.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
+return false;
+}
+}
+else {
+validate166.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.to !== undefined){
+let data1 = data.to;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(!pattern29.test(data1)){
+validate166.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
+return false;
+}
+}
+else {
+validate166.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.days !== undefined){
+let data2 = data.days;
+const _errs7 = errors;
+if(errors === _errs7){
+if(Array.isArray(data2)){
+if(data2.length > 7){
+validate166.errors = [{instancePath:instancePath+"/days",schemaPath:"#/properties/days/maxItems",keyword:"maxItems",params:{limit: 7},message:"must NOT have more than 7 items"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate166.errors = [{instancePath:instancePath+"/days",schemaPath:"#/properties/days/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+return false;
+}
+else {
+var valid3 = true;
+const len0 = data2.length;
+for(let i0=0; i0<len0; i0++){
+let data3 = data2[i0];
+const _errs9 = errors;
+if(typeof data3 !== "string"){
+validate166.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec://protocol/#/$defs/Weekday/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((((((data3 === "MON") || (data3 === "TUE")) || (data3 === "WED")) || (data3 === "THU")) || (data3 === "FRI")) || (data3 === "SAT")) || (data3 === "SUN"))){
+validate166.errors = [{instancePath:instancePath+"/days/" + i0,schemaPath:"spec://protocol/#/$defs/Weekday/enum",keyword:"enum",params:{allowedValues: schema309.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid3 = _errs9 === errors;
+if(!valid3){
+break;
+}
+}
+}
+}
+}
+else {
+validate166.errors = [{instancePath:instancePath+"/days",schemaPath:"#/properties/days/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs7 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.timeZone !== undefined){
+let data4 = data.timeZone;
+const _errs12 = errors;
+const _errs13 = errors;
+if(errors === _errs13){
+if(typeof data4 === "string"){
+if(!pattern31.test(data4)){
+validate166.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
+return false;
+}
+else {
+if(data4.length > 64 && func2(data4) > 64){
+validate166.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+}
+}
+else {
+validate166.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs12 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+}
+else {
+validate166.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate166.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate165(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.type === undefined) && (missing0 = "type")) || ((data.seconds === undefined) && (missing0 = "seconds"))){
+validate165.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11178,11 +11617,92 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate167.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate165.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if("interval" !== data0){
+validate165.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "interval"},message:"must be equal to constant"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.seconds !== undefined){
+let data1 = data.seconds;
+const _errs3 = errors;
+if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
+validate165.errors = [{instancePath:instancePath+"/seconds",schemaPath:"#/properties/seconds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs3){
+if((typeof data1 == "number") && (isFinite(data1))){
+if(data1 > 31536000 || isNaN(data1)){
+validate165.errors = [{instancePath:instancePath+"/seconds",schemaPath:"#/properties/seconds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 31536000},message:"must be <= 31536000"}];
+return false;
+}
+else {
+if(data1 < 1 || isNaN(data1)){
+validate165.errors = [{instancePath:instancePath+"/seconds",schemaPath:"#/properties/seconds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.activeHours !== undefined){
+const _errs5 = errors;
+if(!(validate166(data.activeHours, {instancePath:instancePath+"/activeHours",parentData:data,parentDataProperty:"activeHours",rootData}))){
+vErrors = vErrors === null ? validate166.errors : vErrors.concat(validate166.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+}
+else {
+validate165.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate165.errors = vErrors;
+return errors === 0;
+}
+
+const schema311 = {"description":"Starts a run for each new entry of the tenant's journal that the creator of the automation may read. Automations can trigger each other, or\nthemselves: such a chain ends after three runs.","type":"object","properties":{"type":{"type":"string","const":"event"},"types":{"description":"Prefixes of the types of entries.","type":"array","items":{"$ref":"spec://protocol/#/$defs/EntryTypePrefix"},"minItems":1,"maxItems":20}},"required":["type","types"]};
+
+function validate169(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.type === undefined) && (missing0 = "type")) || ((data.types === undefined) && (missing0 = "types"))){
+validate169.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+validate169.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("event" !== data0){
-validate167.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "event"},message:"must be equal to constant"}];
+validate169.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "event"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -11197,12 +11717,12 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(Array.isArray(data1)){
 if(data1.length > 20){
-validate167.errors = [{instancePath:instancePath+"/types",schemaPath:"#/properties/types/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate169.errors = [{instancePath:instancePath+"/types",schemaPath:"#/properties/types/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate167.errors = [{instancePath:instancePath+"/types",schemaPath:"#/properties/types/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate169.errors = [{instancePath:instancePath+"/types",schemaPath:"#/properties/types/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -11214,13 +11734,13 @@ const _errs5 = errors;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern70.test(data2)){
-validate167.errors = [{instancePath:instancePath+"/types/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
+if(!pattern75.test(data2)){
+validate169.errors = [{instancePath:instancePath+"/types/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
 return false;
 }
 }
 else {
-validate167.errors = [{instancePath:instancePath+"/types/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate169.errors = [{instancePath:instancePath+"/types/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11233,7 +11753,7 @@ break;
 }
 }
 else {
-validate167.errors = [{instancePath:instancePath+"/types",schemaPath:"#/properties/types/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate169.errors = [{instancePath:instancePath+"/types",schemaPath:"#/properties/types/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -11246,28 +11766,28 @@ var valid0 = true;
 }
 }
 else {
-validate167.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate169.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate167.errors = vErrors;
+validate169.errors = vErrors;
 return errors === 0;
 }
 
-const schema303 = {"description":"Starts a run for each request that another service sends to `webhookUrl`. An automation has at most one such trigger.","type":"object","properties":{"type":{"type":"string","const":"webhook"},"scheme":{"$ref":"spec://protocol/#/$defs/WebhookScheme"},"conditions":{"description":"Conditions that a request has to meet. Others start no run.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WebhookCondition"},"maxItems":10}},"required":["type","scheme"]};
-const schema304 = {"description":"Rules by which a service signs its requests. With `none`, only the secret in the URL protects the automation.","type":"string","enum":["none","github","slack","stripe","standard"]};
-const schema305 = {"description":"Condition for a request of another service: one of its fields has one of several values.","type":"object","properties":{"field":{"description":"Name of the field as in a placeholder, for example `body.action` or `headers.x-github-event`.","type":"string","maxLength":200,"pattern":"^(body|headers)([.][A-Za-z0-9_-]+)+$"},"values":{"description":"Values, of which the field must have one. Compared as text, so `7` and `true` also match a number and a boolean.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ConditionValue"},"minItems":1,"maxItems":20}},"required":["field","values"]};
-const schema306 = {"description":"Text that a field of a request may have.","type":"string","maxLength":200};
-const pattern100 = new RegExp("^(body|headers)([.][A-Za-z0-9_-]+)+$", "");
+const schema313 = {"description":"Starts a run for each request that another service sends to `webhookUrl`. An automation has at most one such trigger.","type":"object","properties":{"type":{"type":"string","const":"webhook"},"scheme":{"$ref":"spec://protocol/#/$defs/WebhookScheme"},"conditions":{"description":"Conditions that a request has to meet. Others start no run.","type":"array","items":{"$ref":"spec://protocol/#/$defs/WebhookCondition"},"maxItems":10}},"required":["type","scheme"]};
+const schema314 = {"description":"Rules by which a service signs its requests. With `none`, only the secret in the URL protects the automation.","type":"string","enum":["none","github","slack","stripe","standard"]};
+const schema315 = {"description":"Condition for a request of another service: one of its fields has one of several values.","type":"object","properties":{"field":{"description":"Name of the field as in a placeholder, for example `body.action` or `headers.x-github-event`.","type":"string","maxLength":200,"pattern":"^(body|headers)([.][A-Za-z0-9_-]+)+$"},"values":{"description":"Values, of which the field must have one. Compared as text, so `7` and `true` also match a number and a boolean.","type":"array","items":{"$ref":"spec://protocol/#/$defs/ConditionValue"},"minItems":1,"maxItems":20}},"required":["field","values"]};
+const schema316 = {"description":"Text that a field of a request may have.","type":"string","maxLength":200};
+const pattern105 = new RegExp("^(body|headers)([.][A-Za-z0-9_-]+)+$", "");
 
-function validate170(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate172(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.field === undefined) && (missing0 = "field")) || ((data.values === undefined) && (missing0 = "values"))){
-validate170.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate172.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11276,19 +11796,19 @@ let data0 = data.field;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(!pattern100.test(data0)){
-validate170.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/pattern",keyword:"pattern",params:{pattern: "^(body|headers)([.][A-Za-z0-9_-]+)+$"},message:"must match pattern \""+"^(body|headers)([.][A-Za-z0-9_-]+)+$"+"\""}];
+if(!pattern105.test(data0)){
+validate172.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/pattern",keyword:"pattern",params:{pattern: "^(body|headers)([.][A-Za-z0-9_-]+)+$"},message:"must match pattern \""+"^(body|headers)([.][A-Za-z0-9_-]+)+$"+"\""}];
 return false;
 }
 else {
 if(data0.length > 200 && func2(data0) > 200){
-validate170.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate172.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 }
 }
 else {
-validate170.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate172.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11304,12 +11824,12 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(Array.isArray(data1)){
 if(data1.length > 20){
-validate170.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate172.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate170.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate172.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -11322,12 +11842,12 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
 if(data2.length > 200 && func2(data2) > 200){
-validate170.errors = [{instancePath:instancePath+"/values/" + i0,schemaPath:"spec://protocol/#/$defs/ConditionValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate172.errors = [{instancePath:instancePath+"/values/" + i0,schemaPath:"spec://protocol/#/$defs/ConditionValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 }
 else {
-validate170.errors = [{instancePath:instancePath+"/values/" + i0,schemaPath:"spec://protocol/#/$defs/ConditionValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate172.errors = [{instancePath:instancePath+"/values/" + i0,schemaPath:"spec://protocol/#/$defs/ConditionValue/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11340,7 +11860,7 @@ break;
 }
 }
 else {
-validate170.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate172.errors = [{instancePath:instancePath+"/values",schemaPath:"#/properties/values/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -11353,23 +11873,23 @@ var valid0 = true;
 }
 }
 else {
-validate170.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate172.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate170.errors = vErrors;
+validate172.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate169(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate171(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.type === undefined) && (missing0 = "type")) || ((data.scheme === undefined) && (missing0 = "scheme"))){
-validate169.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate171.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11377,11 +11897,11 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate169.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate171.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if("webhook" !== data0){
-validate169.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "webhook"},message:"must be equal to constant"}];
+validate171.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "webhook"},message:"must be equal to constant"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -11394,11 +11914,11 @@ if(data.scheme !== undefined){
 let data1 = data.scheme;
 const _errs3 = errors;
 if(typeof data1 !== "string"){
-validate169.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://protocol/#/$defs/WebhookScheme/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate171.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://protocol/#/$defs/WebhookScheme/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((((data1 === "none") || (data1 === "github")) || (data1 === "slack")) || (data1 === "stripe")) || (data1 === "standard"))){
-validate169.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://protocol/#/$defs/WebhookScheme/enum",keyword:"enum",params:{allowedValues: schema304.enum},message:"must be equal to one of the allowed values"}];
+validate171.errors = [{instancePath:instancePath+"/scheme",schemaPath:"spec://protocol/#/$defs/WebhookScheme/enum",keyword:"enum",params:{allowedValues: schema314.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs3 === errors;
@@ -11413,7 +11933,7 @@ const _errs6 = errors;
 if(errors === _errs6){
 if(Array.isArray(data2)){
 if(data2.length > 10){
-validate169.errors = [{instancePath:instancePath+"/conditions",schemaPath:"#/properties/conditions/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
+validate171.errors = [{instancePath:instancePath+"/conditions",schemaPath:"#/properties/conditions/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
 return false;
 }
 else {
@@ -11421,8 +11941,8 @@ var valid2 = true;
 const len0 = data2.length;
 for(let i0=0; i0<len0; i0++){
 const _errs8 = errors;
-if(!(validate170(data2[i0], {instancePath:instancePath+"/conditions/" + i0,parentData:data2,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate170.errors : vErrors.concat(validate170.errors);
+if(!(validate172(data2[i0], {instancePath:instancePath+"/conditions/" + i0,parentData:data2,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate172.errors : vErrors.concat(validate172.errors);
 errors = vErrors.length;
 }
 var valid2 = _errs8 === errors;
@@ -11433,7 +11953,7 @@ break;
 }
 }
 else {
-validate169.errors = [{instancePath:instancePath+"/conditions",schemaPath:"#/properties/conditions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate171.errors = [{instancePath:instancePath+"/conditions",schemaPath:"#/properties/conditions/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -11447,47 +11967,47 @@ var valid0 = true;
 }
 }
 else {
-validate169.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate171.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate169.errors = vErrors;
+validate171.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate160(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate162(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 let valid0 = false;
 const _errs1 = errors;
-if(!(validate161(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate161.errors : vErrors.concat(validate161.errors);
+if(!(validate163(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate163.errors : vErrors.concat(validate163.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs1 === errors;
 valid0 = valid0 || _valid0;
 if(!valid0){
 const _errs2 = errors;
-if(!(validate163(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate163.errors : vErrors.concat(validate163.errors);
+if(!(validate165(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate165.errors : vErrors.concat(validate165.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs2 === errors;
 valid0 = valid0 || _valid0;
 if(!valid0){
 const _errs3 = errors;
-if(!(validate167(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate167.errors : vErrors.concat(validate167.errors);
+if(!(validate169(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate169.errors : vErrors.concat(validate169.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs3 === errors;
 valid0 = valid0 || _valid0;
 if(!valid0){
 const _errs4 = errors;
-if(!(validate169(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate169.errors : vErrors.concat(validate169.errors);
+if(!(validate171(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate171.errors : vErrors.concat(validate171.errors);
 errors = vErrors.length;
 }
 var _valid0 = _errs4 === errors;
@@ -11504,7 +12024,7 @@ else {
 vErrors.push(err0);
 }
 errors++;
-validate160.errors = vErrors;
+validate162.errors = vErrors;
 return false;
 }
 else {
@@ -11518,18 +12038,18 @@ vErrors = null;
 }
 }
 }
-validate160.errors = vErrors;
+validate162.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate159(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate161(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 10){
-validate159.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
+validate161.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
 return false;
 }
 else {
@@ -11537,8 +12057,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate160(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate160.errors : vErrors.concat(validate160.errors);
+if(!(validate162(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate162.errors : vErrors.concat(validate162.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -11549,16 +12069,16 @@ break;
 }
 }
 else {
-validate159.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate161.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate159.errors = vErrors;
+validate161.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate137(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate139(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -11581,7 +12101,7 @@ data.report = "never";
 }
 let missing0;
 if((data.name === undefined) && (missing0 = "name")){
-validate137.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate139.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -11592,18 +12112,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate137.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate139.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate137.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate139.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate137.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11620,24 +12140,24 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern0.test(data1)){
-validate137.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate139.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data1.length > 64 && func2(data1) > 64){
-validate137.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate139.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data1.length < 1){
-validate137.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate139.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate137.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11657,12 +12177,12 @@ func4(data2, data, "projectId");
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern1.test(data2)){
-validate137.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate139.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate137.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11679,18 +12199,18 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
 if(data3.length > 100000 && func2(data3) > 100000){
-validate137.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate139.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate137.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate139.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate137.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11702,8 +12222,8 @@ var valid0 = true;
 if(valid0){
 if(data.steps !== undefined){
 const _errs13 = errors;
-if(!(validate138(data.steps, {instancePath:instancePath+"/steps",parentData:data,parentDataProperty:"steps",rootData}))){
-vErrors = vErrors === null ? validate138.errors : vErrors.concat(validate138.errors);
+if(!(validate140(data.steps, {instancePath:instancePath+"/steps",parentData:data,parentDataProperty:"steps",rootData}))){
+vErrors = vErrors === null ? validate140.errors : vErrors.concat(validate140.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs13 === errors;
@@ -11715,18 +12235,18 @@ if(valid0){
 let data5 = data.session;
 const _errs14 = errors;
 if(typeof data5 !== "string"){
-validate137.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((data5 === "own") || (data5 === "new"))){
-validate137.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema289.enum},message:"must be equal to one of the allowed values"}];
+validate139.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema299.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs14 === errors;
 if(valid0){
 const _errs17 = errors;
-if(!(validate159(data.triggers, {instancePath:instancePath+"/triggers",parentData:data,parentDataProperty:"triggers",rootData}))){
-vErrors = vErrors === null ? validate159.errors : vErrors.concat(validate159.errors);
+if(!(validate161(data.triggers, {instancePath:instancePath+"/triggers",parentData:data,parentDataProperty:"triggers",rootData}))){
+vErrors = vErrors === null ? validate161.errors : vErrors.concat(validate161.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs17 === errors;
@@ -11738,18 +12258,18 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data7 === "string"){
 if(data7.length > 2000 && func2(data7) > 2000){
-validate137.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate139.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(data7.length < 1){
-validate137.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate139.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate137.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11763,11 +12283,11 @@ if(data.overlap !== undefined){
 let data8 = data.overlap;
 const _errs21 = errors;
 if(typeof data8 !== "string"){
-validate137.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data8 === "skip") || (data8 === "queue")) || (data8 === "allow"))){
-validate137.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema308.enum},message:"must be equal to one of the allowed values"}];
+validate139.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema318.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs21 === errors;
@@ -11779,11 +12299,11 @@ if(valid0){
 let data9 = data.catchUp;
 const _errs24 = errors;
 if(typeof data9 !== "string"){
-validate137.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data9 === "none") || (data9 === "one")) || (data9 === "all"))){
-validate137.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema309.enum},message:"must be equal to one of the allowed values"}];
+validate139.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema319.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs24 === errors;
@@ -11792,18 +12312,18 @@ let data10 = data.timeoutMinutes;
 const _errs27 = errors;
 const _errs28 = errors;
 if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-validate137.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate139.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs28){
 if((typeof data10 == "number") && (isFinite(data10))){
 if(data10 > 1440 || isNaN(data10)){
-validate137.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1440},message:"must be <= 1440"}];
+validate139.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1440},message:"must be <= 1440"}];
 return false;
 }
 else {
 if(data10 < 1 || isNaN(data10)){
-validate137.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate139.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -11814,11 +12334,11 @@ if(valid0){
 let data11 = data.report;
 const _errs30 = errors;
 if(typeof data11 !== "string"){
-validate137.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data11 === "never") || (data11 === "always")) || (data11 === "findings"))){
-validate137.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema311.enum},message:"must be equal to one of the allowed values"}];
+validate139.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema321.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs30 === errors;
@@ -11829,13 +12349,13 @@ const _errs33 = errors;
 const _errs34 = errors;
 if(errors === _errs34){
 if(typeof data12 === "string"){
-if(!pattern80.test(data12)){
-validate137.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern85.test(data12)){
+validate139.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
 return false;
 }
 }
 else {
-validate137.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate139.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -11859,24 +12379,24 @@ var valid0 = true;
 }
 }
 else {
-validate137.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate139.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate137.errors = vErrors;
+validate139.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsPreview_body = validate175;
-const schema313 = {"description":"Request body for previewing triggers.","type":"object","properties":{"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers"},"count":{"description":"Number of times.","type":"integer","minimum":1,"maximum":100,"default":10}},"required":["triggers"],"$id":"spec://export/AutomationsPreview_body"};
+export const AutomationsPreview_body = validate177;
+const schema323 = {"description":"Request body for previewing triggers.","type":"object","properties":{"triggers":{"$ref":"spec://protocol/#/$defs/AutomationTriggers"},"count":{"description":"Number of times.","type":"integer","minimum":1,"maximum":100,"default":10}},"required":["triggers"],"$id":"spec://export/AutomationsPreview_body"};
 
-function validate176(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate178(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 10){
-validate176.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
+validate178.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
 return false;
 }
 else {
@@ -11884,8 +12404,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate160(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate160.errors : vErrors.concat(validate160.errors);
+if(!(validate162(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate162.errors : vErrors.concat(validate162.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -11896,16 +12416,16 @@ break;
 }
 }
 else {
-validate176.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate178.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate176.errors = vErrors;
+validate178.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate175(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate177(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsPreview_body" */;
 let vErrors = null;
 let errors = 0;
@@ -11916,14 +12436,14 @@ data.count = 10;
 }
 let missing0;
 if((data.triggers === undefined) && (missing0 = "triggers")){
-validate175.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate177.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.triggers !== undefined){
 const _errs1 = errors;
-if(!(validate176(data.triggers, {instancePath:instancePath+"/triggers",parentData:data,parentDataProperty:"triggers",rootData}))){
-vErrors = vErrors === null ? validate176.errors : vErrors.concat(validate176.errors);
+if(!(validate178(data.triggers, {instancePath:instancePath+"/triggers",parentData:data,parentDataProperty:"triggers",rootData}))){
+vErrors = vErrors === null ? validate178.errors : vErrors.concat(validate178.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -11935,18 +12455,18 @@ if(valid0){
 let data1 = data.count;
 const _errs2 = errors;
 if(!(((typeof data1 == "number") && (!(data1 % 1) && !isNaN(data1))) && (isFinite(data1)))){
-validate175.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate177.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs2){
 if((typeof data1 == "number") && (isFinite(data1))){
 if(data1 > 100 || isNaN(data1)){
-validate175.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
+validate177.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/maximum",keyword:"maximum",params:{comparison: "<=", limit: 100},message:"must be <= 100"}];
 return false;
 }
 else {
 if(data1 < 1 || isNaN(data1)){
-validate175.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate177.errors = [{instancePath:instancePath+"/count",schemaPath:"#/properties/count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -11957,29 +12477,29 @@ var valid0 = _errs2 === errors;
 }
 }
 else {
-validate175.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate177.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate175.errors = vErrors;
+validate177.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationsUpdate_body = validate179;
-const schema315 = {"description":"Request body for changing an automation. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work; null for the default agent.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentType"},{"type":"null"}]},"projectId":{"description":"Project of the sessions; null for none.","anyOf":[{"$ref":"spec://protocol/#/$defs/ProjectId"},{"type":"null"}]},"prompt":{"description":"Prompt of each run. Replaces the steps of a workflow.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"All steps of a workflow. They replace the prompt.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession"},"triggers":{"description":"All triggers. Intervals restart.","$ref":"spec://protocol/#/$defs/AutomationTriggers"},"webhookSecret":{"description":"Secret of the webhook trigger.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes"},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport"},"maxCost":{"description":"Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`.","anyOf":[{"$ref":"spec://protocol/#/$defs/CreditAmount"},{"type":"null"}]}},"required":[],"$id":"spec://export/AutomationsUpdate_body"};
+export const AutomationsUpdate_body = validate181;
+const schema325 = {"description":"Request body for changing an automation. Omitted fields stay unchanged.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/AutomationName"},"agentType":{"description":"Agent that does the work; null for the default agent.","anyOf":[{"$ref":"spec://protocol/#/$defs/AgentType"},{"type":"null"}]},"projectId":{"description":"Project of the sessions; null for none.","anyOf":[{"$ref":"spec://protocol/#/$defs/ProjectId"},{"type":"null"}]},"prompt":{"description":"Prompt of each run. Replaces the steps of a workflow.","$ref":"spec://protocol/#/$defs/PromptTemplate"},"steps":{"description":"All steps of a workflow. They replace the prompt.","$ref":"spec://protocol/#/$defs/AutomationSteps"},"session":{"$ref":"spec://protocol/#/$defs/AutomationSession"},"triggers":{"description":"All triggers. Intervals restart.","$ref":"spec://protocol/#/$defs/AutomationTriggers"},"webhookSecret":{"description":"Secret of the webhook trigger.","$ref":"spec://protocol/#/$defs/WebhookSecret"},"overlap":{"$ref":"spec://protocol/#/$defs/OverlapPolicy"},"catchUp":{"$ref":"spec://protocol/#/$defs/CatchUpPolicy"},"timeoutMinutes":{"$ref":"spec://protocol/#/$defs/TimeoutMinutes"},"report":{"$ref":"spec://protocol/#/$defs/AutomationReport"},"maxCost":{"description":"Maximum cost of a run in credits; null for no limit. A new amount is checked as in `NewAutomation`.","anyOf":[{"$ref":"spec://protocol/#/$defs/CreditAmount"},{"type":"null"}]}},"required":[],"$id":"spec://export/AutomationsUpdate_body"};
 
-function validate180(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate182(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 20){
-validate180.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+validate182.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 if(data.length < 1){
-validate180.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
+validate182.errors = [{instancePath,schemaPath:"#/minItems",keyword:"minItems",params:{limit: 1},message:"must NOT have fewer than 1 items"}];
 return false;
 }
 else {
@@ -11987,8 +12507,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate139(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate139.errors : vErrors.concat(validate139.errors);
+if(!(validate141(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate141.errors : vErrors.concat(validate141.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -12000,22 +12520,22 @@ break;
 }
 }
 else {
-validate180.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate182.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate180.errors = vErrors;
+validate182.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate183(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate185(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(Array.isArray(data)){
 if(data.length > 10){
-validate183.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
+validate185.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 10},message:"must NOT have more than 10 items"}];
 return false;
 }
 else {
@@ -12023,8 +12543,8 @@ var valid0 = true;
 const len0 = data.length;
 for(let i0=0; i0<len0; i0++){
 const _errs1 = errors;
-if(!(validate160(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
-vErrors = vErrors === null ? validate160.errors : vErrors.concat(validate160.errors);
+if(!(validate162(data[i0], {instancePath:instancePath+"/" + i0,parentData:data,parentDataProperty:i0,rootData}))){
+vErrors = vErrors === null ? validate162.errors : vErrors.concat(validate162.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs1 === errors;
@@ -12035,16 +12555,16 @@ break;
 }
 }
 else {
-validate183.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate185.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
-validate183.errors = vErrors;
+validate185.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate179(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate181(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationsUpdate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -12057,18 +12577,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 200 && func2(data0) > 200){
-validate179.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+validate181.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate179.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate181.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate179.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate181.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/AutomationName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12159,7 +12679,7 @@ else {
 vErrors.push(err5);
 }
 errors++;
-validate179.errors = vErrors;
+validate181.errors = vErrors;
 return false;
 }
 else {
@@ -12239,7 +12759,7 @@ else {
 vErrors.push(err9);
 }
 errors++;
-validate179.errors = vErrors;
+validate181.errors = vErrors;
 return false;
 }
 else {
@@ -12266,18 +12786,18 @@ const _errs19 = errors;
 if(errors === _errs19){
 if(typeof data3 === "string"){
 if(data3.length > 100000 && func2(data3) > 100000){
-validate179.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+validate181.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate179.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate181.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate179.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate181.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://protocol/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12289,8 +12809,8 @@ var valid0 = true;
 if(valid0){
 if(data.steps !== undefined){
 const _errs21 = errors;
-if(!(validate180(data.steps, {instancePath:instancePath+"/steps",parentData:data,parentDataProperty:"steps",rootData}))){
-vErrors = vErrors === null ? validate180.errors : vErrors.concat(validate180.errors);
+if(!(validate182(data.steps, {instancePath:instancePath+"/steps",parentData:data,parentDataProperty:"steps",rootData}))){
+vErrors = vErrors === null ? validate182.errors : vErrors.concat(validate182.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs21 === errors;
@@ -12303,11 +12823,11 @@ if(data.session !== undefined){
 let data5 = data.session;
 const _errs22 = errors;
 if(typeof data5 !== "string"){
-validate179.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate181.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!((data5 === "own") || (data5 === "new"))){
-validate179.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema289.enum},message:"must be equal to one of the allowed values"}];
+validate181.errors = [{instancePath:instancePath+"/session",schemaPath:"spec://protocol/#/$defs/AutomationSession/enum",keyword:"enum",params:{allowedValues: schema299.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs22 === errors;
@@ -12318,8 +12838,8 @@ var valid0 = true;
 if(valid0){
 if(data.triggers !== undefined){
 const _errs25 = errors;
-if(!(validate183(data.triggers, {instancePath:instancePath+"/triggers",parentData:data,parentDataProperty:"triggers",rootData}))){
-vErrors = vErrors === null ? validate183.errors : vErrors.concat(validate183.errors);
+if(!(validate185(data.triggers, {instancePath:instancePath+"/triggers",parentData:data,parentDataProperty:"triggers",rootData}))){
+vErrors = vErrors === null ? validate185.errors : vErrors.concat(validate185.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs25 === errors;
@@ -12335,18 +12855,18 @@ const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data7 === "string"){
 if(data7.length > 2000 && func2(data7) > 2000){
-validate179.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+validate181.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
 if(data7.length < 1){
-validate179.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate181.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate179.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate181.errors = [{instancePath:instancePath+"/webhookSecret",schemaPath:"spec://protocol/#/$defs/WebhookSecret/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12360,11 +12880,11 @@ if(data.overlap !== undefined){
 let data8 = data.overlap;
 const _errs29 = errors;
 if(typeof data8 !== "string"){
-validate179.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate181.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data8 === "skip") || (data8 === "queue")) || (data8 === "allow"))){
-validate179.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema308.enum},message:"must be equal to one of the allowed values"}];
+validate181.errors = [{instancePath:instancePath+"/overlap",schemaPath:"spec://protocol/#/$defs/OverlapPolicy/enum",keyword:"enum",params:{allowedValues: schema318.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs29 === errors;
@@ -12377,11 +12897,11 @@ if(data.catchUp !== undefined){
 let data9 = data.catchUp;
 const _errs32 = errors;
 if(typeof data9 !== "string"){
-validate179.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate181.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data9 === "none") || (data9 === "one")) || (data9 === "all"))){
-validate179.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema309.enum},message:"must be equal to one of the allowed values"}];
+validate181.errors = [{instancePath:instancePath+"/catchUp",schemaPath:"spec://protocol/#/$defs/CatchUpPolicy/enum",keyword:"enum",params:{allowedValues: schema319.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs32 === errors;
@@ -12395,18 +12915,18 @@ let data10 = data.timeoutMinutes;
 const _errs35 = errors;
 const _errs36 = errors;
 if(!(((typeof data10 == "number") && (!(data10 % 1) && !isNaN(data10))) && (isFinite(data10)))){
-validate179.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+validate181.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
 if(errors === _errs36){
 if((typeof data10 == "number") && (isFinite(data10))){
 if(data10 > 1440 || isNaN(data10)){
-validate179.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1440},message:"must be <= 1440"}];
+validate181.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1440},message:"must be <= 1440"}];
 return false;
 }
 else {
 if(data10 < 1 || isNaN(data10)){
-validate179.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+validate181.errors = [{instancePath:instancePath+"/timeoutMinutes",schemaPath:"spec://protocol/#/$defs/TimeoutMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
@@ -12422,11 +12942,11 @@ if(data.report !== undefined){
 let data11 = data.report;
 const _errs38 = errors;
 if(typeof data11 !== "string"){
-validate179.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate181.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data11 === "never") || (data11 === "always")) || (data11 === "findings"))){
-validate179.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema311.enum},message:"must be equal to one of the allowed values"}];
+validate181.errors = [{instancePath:instancePath+"/report",schemaPath:"spec://protocol/#/$defs/AutomationReport/enum",keyword:"enum",params:{allowedValues: schema321.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs38 === errors;
@@ -12444,7 +12964,7 @@ const _errs43 = errors;
 const _errs44 = errors;
 if(errors === _errs44){
 if(typeof data12 === "string"){
-if(!pattern80.test(data12)){
+if(!pattern85.test(data12)){
 const err10 = {instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""};
 if(vErrors === null){
 vErrors = [err10];
@@ -12492,7 +13012,7 @@ else {
 vErrors.push(err13);
 }
 errors++;
-validate179.errors = vErrors;
+validate181.errors = vErrors;
 return false;
 }
 else {
@@ -12525,18 +13045,18 @@ var valid0 = true;
 }
 }
 else {
-validate179.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate181.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate179.errors = vErrors;
+validate181.errors = vErrors;
 return errors === 0;
 }
 
-export const AutomationRunStepsDecide_body = validate186;
-const schema329 = {"description":"Request body for deciding a step.","type":"object","properties":{"approved":{"description":"Whether the run continues.","type":"boolean"},"comment":{"description":"Comment for the steps that follow.","type":"string","maxLength":10000,"default":""}},"required":["approved"],"$id":"spec://export/AutomationRunStepsDecide_body"};
+export const AutomationRunStepsDecide_body = validate188;
+const schema339 = {"description":"Request body for deciding a step.","type":"object","properties":{"approved":{"description":"Whether the run continues.","type":"boolean"},"comment":{"description":"Comment for the steps that follow.","type":"string","maxLength":10000,"default":""}},"required":["approved"],"$id":"spec://export/AutomationRunStepsDecide_body"};
 
-function validate186(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate188(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AutomationRunStepsDecide_body" */;
 let vErrors = null;
 let errors = 0;
@@ -12547,14 +13067,14 @@ data.comment = "";
 }
 let missing0;
 if((data.approved === undefined) && (missing0 = "approved")){
-validate186.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate188.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.approved !== undefined){
 const _errs1 = errors;
 if(typeof data.approved !== "boolean"){
-validate186.errors = [{instancePath:instancePath+"/approved",schemaPath:"#/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate188.errors = [{instancePath:instancePath+"/approved",schemaPath:"#/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -12568,12 +13088,12 @@ const _errs3 = errors;
 if(errors === _errs3){
 if(typeof data1 === "string"){
 if(data1.length > 10000 && func2(data1) > 10000){
-validate186.errors = [{instancePath:instancePath+"/comment",schemaPath:"#/properties/comment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
+validate188.errors = [{instancePath:instancePath+"/comment",schemaPath:"#/properties/comment/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
 return false;
 }
 }
 else {
-validate186.errors = [{instancePath:instancePath+"/comment",schemaPath:"#/properties/comment/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate188.errors = [{instancePath:instancePath+"/comment",schemaPath:"#/properties/comment/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12582,19 +13102,19 @@ var valid0 = _errs3 === errors;
 }
 }
 else {
-validate186.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate188.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate186.errors = vErrors;
+validate188.errors = vErrors;
 return errors === 0;
 }
 
-export const ExportsCreate_body = validate187;
-const schema330 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"],"$id":"spec://export/ExportsCreate_body"};
-const schema331 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
+export const ExportsCreate_body = validate189;
+const schema340 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"],"$id":"spec://export/ExportsCreate_body"};
+const schema341 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
 
-function validate187(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate189(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ExportsCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -12602,7 +13122,7 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.what === undefined) && (missing0 = "what")){
-validate187.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate189.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -12610,11 +13130,11 @@ if(data.what !== undefined){
 let data0 = data.what;
 const _errs1 = errors;
 if(typeof data0 !== "string"){
-validate187.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate189.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 if(!(((data0 === "tenant") || (data0 === "sessions")) || (data0 === "session"))){
-validate187.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema331.enum},message:"must be equal to one of the allowed values"}];
+validate189.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema341.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -12633,12 +13153,12 @@ func4(data1, data, "sessionId");
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(!pattern1.test(data1)){
-validate187.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate189.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate187.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate189.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12651,18 +13171,18 @@ var valid0 = true;
 }
 }
 else {
-validate187.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate189.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate187.errors = vErrors;
+validate189.errors = vErrors;
 return errors === 0;
 }
 
-export const ImportsCreate_body = validate188;
-const schema333 = {"description":"Request body for an import.","type":"object","properties":{"fileId":{"description":"An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON.","$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether to check everything and change nothing.","type":"boolean","default":false},"copyExisting":{"description":"Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped.","type":"boolean","default":false},"agentType":{"description":"Agent that continues conversations of other products. By default that of sessions which are created without one.","$ref":"spec://protocol/#/$defs/AgentType"}},"required":["fileId"],"$id":"spec://export/ImportsCreate_body"};
+export const ImportsCreate_body = validate190;
+const schema343 = {"description":"Request body for an import.","type":"object","properties":{"fileId":{"description":"An uploaded file: an archive of a gateway, or the export of ChatGPT or Claude as ZIP or JSON.","$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether to check everything and change nothing.","type":"boolean","default":false},"copyExisting":{"description":"Whether a session that the tenant has already is imported again, with a new ID. By default it is skipped.","type":"boolean","default":false},"agentType":{"description":"Agent that continues conversations of other products. By default that of sessions which are created without one.","$ref":"spec://protocol/#/$defs/AgentType"}},"required":["fileId"],"$id":"spec://export/ImportsCreate_body"};
 
-function validate188(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate190(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ImportsCreate_body" */;
 let vErrors = null;
 let errors = 0;
@@ -12676,7 +13196,7 @@ data.copyExisting = false;
 }
 let missing0;
 if((data.fileId === undefined) && (missing0 = "fileId")){
-validate188.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate190.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -12690,12 +13210,12 @@ func4(data0, data, "fileId");
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(!pattern1.test(data0)){
-validate188.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+validate190.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
 }
 else {
-validate188.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate190.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12707,14 +13227,14 @@ var valid0 = true;
 if(valid0){
 const _errs4 = errors;
 if(typeof data.dryRun !== "boolean"){
-validate188.errors = [{instancePath:instancePath+"/dryRun",schemaPath:"#/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate190.errors = [{instancePath:instancePath+"/dryRun",schemaPath:"#/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs4 === errors;
 if(valid0){
 const _errs6 = errors;
 if(typeof data.copyExisting !== "boolean"){
-validate188.errors = [{instancePath:instancePath+"/copyExisting",schemaPath:"#/properties/copyExisting/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate190.errors = [{instancePath:instancePath+"/copyExisting",schemaPath:"#/properties/copyExisting/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -12726,24 +13246,24 @@ const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
 if(!pattern0.test(data3)){
-validate188.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+validate190.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 64 && func2(data3) > 64){
-validate188.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate190.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate188.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate190.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate188.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate190.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12758,18 +13278,18 @@ var valid0 = true;
 }
 }
 else {
-validate188.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate190.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate188.errors = vErrors;
+validate190.errors = vErrors;
 return errors === 0;
 }
 
-export const GithubCreateIssue_body = validate189;
-const schema336 = {"description":"Request body for creating an issue.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""}},"required":["title"],"$id":"spec://export/GithubCreateIssue_body"};
+export const GithubCreateIssue_body = validate191;
+const schema346 = {"description":"Request body for creating an issue.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""}},"required":["title"],"$id":"spec://export/GithubCreateIssue_body"};
 
-function validate189(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate191(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GithubCreateIssue_body" */;
 let vErrors = null;
 let errors = 0;
@@ -12780,131 +13300,6 @@ data.body = "";
 }
 let missing0;
 if((data.title === undefined) && (missing0 = "title")){
-validate189.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.title !== undefined){
-let data0 = data.title;
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(data0.length > 256 && func2(data0) > 256){
-validate189.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate189.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate189.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data1 = data.body;
-const _errs4 = errors;
-const _errs5 = errors;
-if(errors === _errs5){
-if(typeof data1 === "string"){
-if(data1.length > 65536 && func2(data1) > 65536){
-validate189.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
-return false;
-}
-}
-else {
-validate189.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs4 === errors;
-}
-}
-}
-else {
-validate189.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate189.errors = vErrors;
-return errors === 0;
-}
-
-export const GithubComment_body = validate190;
-const schema339 = {"description":"Request body for commenting on an issue or pull request.","type":"object","properties":{"body":{"description":"Text in Markdown.","type":"string","maxLength":65536,"minLength":1}},"required":["body"],"$id":"spec://export/GithubComment_body"};
-
-function validate190(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GithubComment_body" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.body === undefined) && (missing0 = "body")){
-validate190.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.body !== undefined){
-let data0 = data.body;
-const _errs1 = errors;
-if(errors === _errs1){
-if(typeof data0 === "string"){
-if(data0.length > 65536 && func2(data0) > 65536){
-validate190.errors = [{instancePath:instancePath+"/body",schemaPath:"#/properties/body/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate190.errors = [{instancePath:instancePath+"/body",schemaPath:"#/properties/body/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate190.errors = [{instancePath:instancePath+"/body",schemaPath:"#/properties/body/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-}
-}
-}
-else {
-validate190.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate190.errors = vErrors;
-return errors === 0;
-}
-
-export const GithubCreatePullRequest_body = validate191;
-const schema340 = {"description":"Request body for creating a pull request from a branch that is at GitHub.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean","default":false}},"required":["title","head","base"],"$id":"spec://export/GithubCreatePullRequest_body"};
-
-function validate191(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="spec://export/GithubCreatePullRequest_body" */;
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.body === undefined){
-data.body = "";
-}
-if(data.draft === undefined){
-data.draft = false;
-}
-let missing0;
-if((((data.title === undefined) && (missing0 = "title")) || ((data.head === undefined) && (missing0 = "head"))) || ((data.base === undefined) && (missing0 = "base"))){
 validate191.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -12953,6 +13348,131 @@ return false;
 }
 }
 var valid0 = _errs4 === errors;
+}
+}
+}
+else {
+validate191.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate191.errors = vErrors;
+return errors === 0;
+}
+
+export const GithubComment_body = validate192;
+const schema349 = {"description":"Request body for commenting on an issue or pull request.","type":"object","properties":{"body":{"description":"Text in Markdown.","type":"string","maxLength":65536,"minLength":1}},"required":["body"],"$id":"spec://export/GithubComment_body"};
+
+function validate192(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/GithubComment_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.body === undefined) && (missing0 = "body")){
+validate192.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.body !== undefined){
+let data0 = data.body;
+const _errs1 = errors;
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 65536 && func2(data0) > 65536){
+validate192.errors = [{instancePath:instancePath+"/body",schemaPath:"#/properties/body/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate192.errors = [{instancePath:instancePath+"/body",schemaPath:"#/properties/body/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate192.errors = [{instancePath:instancePath+"/body",schemaPath:"#/properties/body/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate192.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate192.errors = vErrors;
+return errors === 0;
+}
+
+export const GithubCreatePullRequest_body = validate193;
+const schema350 = {"description":"Request body for creating a pull request from a branch that is at GitHub.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean","default":false}},"required":["title","head","base"],"$id":"spec://export/GithubCreatePullRequest_body"};
+
+function validate193(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="spec://export/GithubCreatePullRequest_body" */;
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.body === undefined){
+data.body = "";
+}
+if(data.draft === undefined){
+data.draft = false;
+}
+let missing0;
+if((((data.title === undefined) && (missing0 = "title")) || ((data.head === undefined) && (missing0 = "head"))) || ((data.base === undefined) && (missing0 = "base"))){
+validate193.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.title !== undefined){
+let data0 = data.title;
+const _errs1 = errors;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(data0.length > 256 && func2(data0) > 256){
+validate193.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate193.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate193.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data1 = data.body;
+const _errs4 = errors;
+const _errs5 = errors;
+if(errors === _errs5){
+if(typeof data1 === "string"){
+if(data1.length > 65536 && func2(data1) > 65536){
+validate193.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+return false;
+}
+}
+else {
+validate193.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs4 === errors;
 if(valid0){
 if(data.head !== undefined){
 let data2 = data.head;
@@ -12961,24 +13481,24 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern4.test(data2)){
-validate191.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+validate193.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 250 && func2(data2) > 250){
-validate191.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+validate193.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate191.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate193.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate191.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate193.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -12995,24 +13515,24 @@ const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
 if(!pattern4.test(data3)){
-validate191.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+validate193.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
 return false;
 }
 else {
 if(data3.length > 250 && func2(data3) > 250){
-validate191.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+validate193.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
-validate191.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate193.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate191.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate193.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13024,7 +13544,7 @@ var valid0 = true;
 if(valid0){
 const _errs13 = errors;
 if(typeof data.draft !== "boolean"){
-validate191.errors = [{instancePath:instancePath+"/draft",schemaPath:"#/properties/draft/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate193.errors = [{instancePath:instancePath+"/draft",schemaPath:"#/properties/draft/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs13 === errors;
@@ -13035,18 +13555,18 @@ var valid0 = _errs13 === errors;
 }
 }
 else {
-validate191.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate193.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate191.errors = vErrors;
+validate193.errors = vErrors;
 return errors === 0;
 }
 
-export const CheckoutsCreatePullRequest_body = validate192;
-const schema345 = {"description":"Request body for creating a pull request from the workspace of a session.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""},"base":{"description":"Branch that the changes are for. By default the one that the session began with.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean","default":false}},"required":["title"],"$id":"spec://export/CheckoutsCreatePullRequest_body"};
+export const CheckoutsCreatePullRequest_body = validate194;
+const schema355 = {"description":"Request body for creating a pull request from the workspace of a session.","type":"object","properties":{"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"description":"Text in Markdown.","$ref":"spec://protocol/#/$defs/GithubText","default":""},"base":{"description":"Branch that the changes are for. By default the one that the session began with.","$ref":"spec://protocol/#/$defs/GitReference"},"draft":{"description":"Whether it is not ready for review yet.","type":"boolean","default":false}},"required":["title"],"$id":"spec://export/CheckoutsCreatePullRequest_body"};
 
-function validate192(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate194(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/CheckoutsCreatePullRequest_body" */;
 let vErrors = null;
 let errors = 0;
@@ -13060,7 +13580,7 @@ data.draft = false;
 }
 let missing0;
 if((data.title === undefined) && (missing0 = "title")){
-validate192.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate194.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -13071,18 +13591,18 @@ const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
 if(data0.length > 256 && func2(data0) > 256){
-validate192.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+validate194.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
 if(data0.length < 1){
-validate192.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate194.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 else {
-validate192.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate194.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13098,12 +13618,12 @@ const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
 if(data1.length > 65536 && func2(data1) > 65536){
-validate192.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+validate194.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
 return false;
 }
 }
 else {
-validate192.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate194.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13116,24 +13636,24 @@ const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
 if(!pattern4.test(data2)){
-validate192.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
+validate194.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
 return false;
 }
 else {
 if(data2.length > 250 && func2(data2) > 250){
-validate192.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
+validate194.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
-validate192.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+validate194.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
 }
 }
 else {
-validate192.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate194.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -13145,7 +13665,7 @@ var valid0 = true;
 if(valid0){
 const _errs10 = errors;
 if(typeof data.draft !== "boolean"){
-validate192.errors = [{instancePath:instancePath+"/draft",schemaPath:"#/properties/draft/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate194.errors = [{instancePath:instancePath+"/draft",schemaPath:"#/properties/draft/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid0 = _errs10 === errors;
@@ -13155,10 +13675,10 @@ var valid0 = _errs10 === errors;
 }
 }
 else {
-validate192.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate194.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate192.errors = vErrors;
+validate194.errors = vErrors;
 return errors === 0;
 }

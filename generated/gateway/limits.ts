@@ -276,7 +276,7 @@ export const LIMITS = {
   acpSessionCallsPerWindow: 60,
   /** Maximum size, as JSON, of the MCP servers that a client passes for a session. In bytes. */
   mcpServersBytes: 262144,
-  /** Maximum number of MCP servers that are set for one session, or for one agent of a tenant. In servers. */
+  /** Maximum number of MCP servers that are set for one session, for one agent of a tenant, or for a tenant. In servers. */
   mcpServers: 20,
   /** Time without a request or an open stream after which an `/acp` connection over HTTP is closed. In ms. */
   acpHttpIdle: 60000,

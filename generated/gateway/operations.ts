@@ -8,6 +8,7 @@ import type {
   ActivityPage,
   AgentCheck,
   AgentPage,
+  AgentProgramPage,
   AgentSettings,
   AgentSettingsPatch,
   AgentSignIn,
@@ -110,6 +111,8 @@ import type {
   McpServerName,
   McpServerPage,
   MessagePage,
+  ModelList,
+  ModelListRequest,
   NewAnswer,
   NewApiKey,
   NewAutomation,
@@ -214,6 +217,9 @@ import type {
   TakeoverPage,
   Tenant,
   TenantId,
+  TenantMcpServer,
+  TenantMcpServerConfig,
+  TenantMcpServerPage,
   TenantPage,
   TenantPatch,
   TenantPurge,
@@ -1059,6 +1065,21 @@ export interface AgentSignInsCancelInput {
 
 export type AgentSignInsCancelResult = { status: 200; body: AgentSignIn };
 
+export interface AgentProgramsListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type AgentProgramsListResult = { status: 200; body: AgentProgramPage };
+
+export interface ModelListsCreateInput {
+  body: ModelListRequest;
+}
+
+export type ModelListsCreateResult = { status: 200; body: ModelList };
+
 export interface SessionMcpServersListInput {
   sessionId: SessionId;
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -1108,6 +1129,28 @@ export interface AgentMcpServersDeleteInput {
 }
 
 export type AgentMcpServersDeleteResult = { status: 204 };
+
+export interface McpServersListInput {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  limit: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  cursor?: Cursor;
+}
+
+export type McpServersListResult = { status: 200; body: TenantMcpServerPage };
+
+export interface McpServersWriteInput {
+  name: McpServerName;
+  body: TenantMcpServerConfig;
+}
+
+export type McpServersWriteResult = { status: 200; body: TenantMcpServer };
+
+export interface McpServersDeleteInput {
+  name: McpServerName;
+}
+
+export type McpServersDeleteResult = { status: 204 };
 
 export type MeReadInput = Record<string, never>;
 
@@ -3054,6 +3097,19 @@ export interface AgentSignInsOperations<Call> {
   readonly cancel: (input: AgentSignInsCancelInput, call: Call) => Promise<AgentSignInsCancelResult>;
 }
 
+export interface AgentProgramsOperations<Call> {
+  /** Lists the agent programs that are tested with the gateway. */
+  readonly list: (input: AgentProgramsListInput, call: Call) => Promise<AgentProgramsListResult>;
+}
+
+export interface ModelListsOperations<Call> {
+  /**
+   * Asks a provider for its language models. Stores nothing, and takes up to 15 seconds. Fails with `INVALID_MESSAGE` for the field
+   * `apiKey` or `credential` if the provider rejects the key, and for the field `url` if it returns no list.
+   */
+  readonly create: (input: ModelListsCreateInput, call: Call) => Promise<ModelListsCreateResult>;
+}
+
 export interface SessionMcpServersOperations<Call> {
   /** Lists the MCP servers of a session, including those of its agent. */
   readonly list: (input: SessionMcpServersListInput, call: Call) => Promise<SessionMcpServersListResult>;
@@ -3080,6 +3136,20 @@ export interface AgentMcpServersOperations<Call> {
 
   /** Removes an MCP server of an agent. Running agents keep it until they end. Fails with `NOT_FOUND` for a server of the agents file. */
   readonly delete: (input: AgentMcpServersDeleteInput, call: Call) => Promise<AgentMcpServersDeleteResult>;
+}
+
+export interface McpServersOperations<Call> {
+  /** Lists the tenant's MCP servers. A session has only those that it names in `mcpServerNames`. */
+  readonly list: (input: McpServersListInput, call: Call) => Promise<McpServersListResult>;
+
+  /**
+   * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
+   * `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
+   */
+  readonly write: (input: McpServersWriteInput, call: Call) => Promise<McpServersWriteResult>;
+
+  /** Removes an MCP server of the tenant. Sessions run without it while no server has its name. Running agents keep it until they end. */
+  readonly delete: (input: McpServersDeleteInput, call: Call) => Promise<McpServersDeleteResult>;
 }
 
 export interface MeOperations<Call> {
@@ -3814,8 +3884,11 @@ export interface Operations<Call> {
   readonly uploads: UploadsOperations<Call>;
   readonly agents: AgentsOperations<Call>;
   readonly agentSignIns: AgentSignInsOperations<Call>;
+  readonly agentPrograms: AgentProgramsOperations<Call>;
+  readonly modelLists: ModelListsOperations<Call>;
   readonly sessionMcpServers: SessionMcpServersOperations<Call>;
   readonly agentMcpServers: AgentMcpServersOperations<Call>;
+  readonly mcpServers: McpServersOperations<Call>;
   readonly me: MeOperations<Call>;
   readonly users: UsersOperations<Call>;
   readonly notifications: NotificationsOperations<Call>;

@@ -19,6 +19,8 @@ import type {
   AgentNotice,
   AgentPage,
   AgentPricing,
+  AgentProgram,
+  AgentProgramPage,
   AgentRetrying,
   AgentSandbox,
   AgentSettings,
@@ -153,6 +155,7 @@ import type {
   KeyRotation,
   LedgerEntry,
   LedgerPage,
+  ListedModel,
   MarkedText,
   McpServer,
   McpServerFailed,
@@ -162,6 +165,7 @@ import type {
   MemberList,
   MemberUpdated,
   MessagePage,
+  ModelList,
   ModelRetry,
   ModelUsage,
   NotificationChannels,
@@ -292,6 +296,8 @@ import type {
   TakeoverPage,
   TakeoverReceiver,
   Tenant,
+  TenantMcpServer,
+  TenantMcpServerPage,
   TenantPage,
   TenantTotals,
   TerminalBlock,
@@ -802,12 +808,32 @@ export function serializeAgentSignIn(value: AgentSignIn): string {
   return json + "}";
 }
 
+export function serializeAgentProgramPage(value: AgentProgramPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeAgentProgram).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeModelList(value: ModelList): string {
+  return "{\"items\":" + `[${value.items.map(serializeListedModel).join(",")}]` + ",\"truncated\":" + value.truncated + "}";
+}
+
 export function serializeMcpServerPage(value: McpServerPage): string {
   return "{\"items\":" + `[${value.items.map(serializeMcpServer).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
 }
 
 export function serializeMcpServer(value: McpServer): string {
   let json = "{\"name\":" + JSON.stringify(value.name) + ",\"type\":\"" + value.type + "\",\"source\":\"" + value.source + "\",\"secretNames\":" + (JSON.stringify(value.secretNames) ?? "null");
+  if (value.ofTenant !== undefined) json += ",\"ofTenant\":" + value.ofTenant;
+  if (value.command !== undefined) json += ",\"command\":" + JSON.stringify(value.command);
+  if (value.origin !== undefined) json += ",\"origin\":" + JSON.stringify(value.origin);
+  return json + "}";
+}
+
+export function serializeTenantMcpServerPage(value: TenantMcpServerPage): string {
+  return "{\"items\":" + `[${value.items.map(serializeTenantMcpServer).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeTenantMcpServer(value: TenantMcpServer): string {
+  let json = "{\"name\":" + JSON.stringify(value.name) + ",\"type\":\"" + value.type + "\",\"secretNames\":" + (JSON.stringify(value.secretNames) ?? "null") + ",\"credentials\":" + (JSON.stringify(value.credentials) ?? "null");
   if (value.command !== undefined) json += ",\"command\":" + JSON.stringify(value.command);
   if (value.origin !== undefined) json += ",\"origin\":" + JSON.stringify(value.origin);
   return json + "}";
@@ -1599,6 +1625,16 @@ export function serializeAgent(value: Agent): string {
 
 export function serializeAgentSignInMethod(value: AgentSignInMethod): string {
   return "{\"methodId\":" + JSON.stringify(value.methodId) + ",\"name\":" + JSON.stringify(value.name) + "}";
+}
+
+export function serializeAgentProgram(value: AgentProgram): string {
+  return "{\"id\":" + JSON.stringify(value.id) + ",\"name\":" + JSON.stringify(value.name) + ",\"version\":" + JSON.stringify(value.version) + ",\"credentials\":" + (JSON.stringify(value.credentials) ?? "null") + ",\"installed\":" + value.installed + "}";
+}
+
+export function serializeListedModel(value: ListedModel): string {
+  let json = "{\"model\":" + JSON.stringify(value.model) + ",\"title\":" + JSON.stringify(value.title);
+  if (value.contextTokens !== undefined) json += ",\"contextTokens\":" + jsonNumber(value.contextTokens);
+  return json + "}";
 }
 
 export function serializeNotificationChannels(value: NotificationChannels): string {

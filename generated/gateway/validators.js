@@ -314,16 +314,17 @@ return errors === 0;
 }
 
 export const CreateSession = validate13;
-const schema18 = {"description":"Creates a session. The agent is not started yet; the first turn starts it.","type":"object","properties":{"type":{"type":"string","const":"create_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"agentType":{"description":"Type of agent to run, as listed in the agent catalogue. Fails with `AGENT_NOT_FOUND` if unknown. Required unless the\nproject has a default.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Display name of the session. A session without one is named after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to. By default it belongs to none.","$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"description":"Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"description":"Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.","$ref":"spec://protocol/#/$defs/SourceReference"},"branchHint":{"description":"Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered\nrepository has its own branch.","$ref":"spec://protocol/#/$defs/SessionName"},"settings":{"description":"Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the\nagent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"mcpServers":{"description":"MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}}},"required":["type"],"$id":"spec://export/CreateSession"};
+const schema18 = {"description":"Creates a session. The agent is not started yet; the first turn starts it.","type":"object","properties":{"type":{"type":"string","const":"create_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"agentType":{"description":"Type of agent to run, as listed in the agent catalogue. Fails with `AGENT_NOT_FOUND` if unknown. Required unless the\nproject has a default.","$ref":"spec://protocol/#/$defs/AgentType"},"name":{"description":"Display name of the session. A session without one is named after the first line of its first prompt.","$ref":"spec://protocol/#/$defs/SessionName","default":"New session"},"projectId":{"description":"Project that the session belongs to. By default it belongs to none.","$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"description":"Repository to clone into the workspace. By default that of the project; null for none. Fails with `INTEGRATION_NOT_CONNECTED` if GitHub is\nnot connected, and with `NOT_FOUND` if the repository does not exist.","anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"description":"Registered repository of which the session gets its own clone and branch. Excludes `repository`, and replaces that of the project.","$ref":"spec://protocol/#/$defs/SourceReference"},"branchHint":{"description":"Words for the name of the session's branch in place of `name`, such as the first ones of its task. Only a session with a registered\nrepository has its own branch.","$ref":"spec://protocol/#/$defs/SessionName"},"settings":{"description":"Mode, model and other options of the agent. Each takes precedence over the default of the project, and that over the default of the\nagent catalogue. If the agent does not offer a value, turns fail with `AGENT_FAILED`, and the message names the values on offer.","$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"description":"Custom data of the client. The gateway only stores it.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"mcpServers":{"description":"MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with\n`INVALID_MESSAGE` if the agent cannot use one of them.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"mcpServerNames":{"description":"Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails\nwith `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.","type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerName"},"maxItems":20}},"required":["type"],"$id":"spec://export/CreateSession"};
 const schema20 = {"description":"Agent type: the name of an entry in the agent catalogue.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z0-9][a-z0-9._-]*$"};
 const schema21 = {"description":"Display name of a session.","type":"string","minLength":1,"maxLength":200};
+const schema38 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
 const func21 = jsonBytes;
 const pattern1 = new RegExp("^[a-z0-9][a-z0-9._-]*$", "");
+const pattern3 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$", "");
 const schema23 = {"description":"A repository that a session begins with.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"description":"Branch or tag to check out. By default the repository's default branch.","$ref":"spec://protocol/#/$defs/GitReference"}},"required":["owner","name"]};
 const schema24 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
 const schema25 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
 const schema26 = {"description":"Name of a branch or tag.","type":"string","minLength":1,"maxLength":250,"pattern":"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"};
-const pattern3 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$", "");
 const pattern4 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$", "");
 const pattern5 = new RegExp("^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$", "");
 
@@ -1207,6 +1208,65 @@ var valid0 = _errs28 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.mcpServerNames !== undefined){
+let data12 = data.mcpServerNames;
+const _errs32 = errors;
+if(errors === _errs32){
+if(Array.isArray(data12)){
+if(data12.length > 20){
+validate13.errors = [{instancePath:instancePath+"/mcpServerNames",schemaPath:"#/properties/mcpServerNames/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+var valid8 = true;
+const len0 = data12.length;
+for(let i0=0; i0<len0; i0++){
+let data13 = data12[i0];
+const _errs34 = errors;
+const _errs35 = errors;
+if(errors === _errs35){
+if(typeof data13 === "string"){
+if(!pattern3.test(data13)){
+validate13.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
+return false;
+}
+else {
+if(data13.length > 64 && func2(data13) > 64){
+validate13.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data13.length < 1){
+validate13.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate13.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid8 = _errs34 === errors;
+if(!valid8){
+break;
+}
+}
+}
+}
+else {
+validate13.errors = [{instancePath:instancePath+"/mcpServerNames",schemaPath:"#/properties/mcpServerNames/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs32 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -1229,8 +1289,8 @@ return errors === 0;
 }
 
 export const RenameSession = validate22;
-const schema38 = {"description":"Renames a session.","type":"object","properties":{"type":{"type":"string","const":"rename_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"New display name of the session.","$ref":"spec://protocol/#/$defs/SessionName"}},"required":["type","sessionId","name"],"$id":"spec://export/RenameSession"};
-const schema40 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema39 = {"description":"Renames a session.","type":"object","properties":{"type":{"type":"string","const":"rename_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"New display name of the session.","$ref":"spec://protocol/#/$defs/SessionName"}},"required":["type","sessionId","name"],"$id":"spec://export/RenameSession"};
+const schema41 = {"description":"Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate22(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RenameSession" */;
@@ -1356,7 +1416,7 @@ return errors === 0;
 }
 
 export const ArchiveSession = validate23;
-const schema42 = {"description":"Archives a session. Archived sessions accept no turns and are omitted from lists by default. Shuts down an idle\nagent. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Archiving an archived session has no effect.","type":"object","properties":{"type":{"type":"string","const":"archive_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/ArchiveSession"};
+const schema43 = {"description":"Archives a session. Archived sessions accept no turns and are omitted from lists by default. Shuts down an idle\nagent. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Archiving an archived session has no effect.","type":"object","properties":{"type":{"type":"string","const":"archive_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/ArchiveSession"};
 
 function validate23(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ArchiveSession" */;
@@ -1453,7 +1513,7 @@ return errors === 0;
 }
 
 export const UnarchiveSession = validate24;
-const schema45 = {"description":"Unarchives a session. Has no effect if the session is not archived.","type":"object","properties":{"type":{"type":"string","const":"unarchive_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/UnarchiveSession"};
+const schema46 = {"description":"Unarchives a session. Has no effect if the session is not archived.","type":"object","properties":{"type":{"type":"string","const":"unarchive_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/UnarchiveSession"};
 
 function validate24(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/UnarchiveSession" */;
@@ -1550,7 +1610,7 @@ return errors === 0;
 }
 
 export const DeleteSession = validate25;
-const schema48 = {"description":"Deletes a session permanently, including its log and workspace. A running turn is stopped and the agent is shut down.","type":"object","properties":{"type":{"type":"string","const":"delete_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/DeleteSession"};
+const schema49 = {"description":"Deletes a session permanently, including its log and workspace. A running turn is stopped and the agent is shut down.","type":"object","properties":{"type":{"type":"string","const":"delete_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/DeleteSession"};
 
 function validate25(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/DeleteSession" */;
@@ -1647,9 +1707,9 @@ return errors === 0;
 }
 
 export const JoinSession = validate26;
-const schema51 = {"description":"Subscribes the connection to the events of a session. After the reply, the events after `afterSeq` follow in order\nand each exactly once, then `session_synced`, then live events. Without `afterSeq` only live events follow. Joining a\nsession again restarts from the given cursor.\n\nIf the log cannot be read, an `error` with this `messageType` and without `ref` takes the place of `session_synced`,\nand the connection is no longer subscribed. Fails with `INVALID_STATE` if the connection has already joined\n`joinedSessions` other sessions.","type":"object","properties":{"type":{"type":"string","const":"join_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"afterSeq":{"description":"`seq` of the last event that the client has; 0 replays the whole log. Omit it to receive only live events.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"`epoch` of the log that `afterSeq` refers to. Clients that store a cursor SHOULD send it: if the log has another\nepoch, all events are replayed from 1 (`resume: \"reset\"`), so that a client never mixes the events of two logs.","$ref":"spec://protocol/#/$defs/Epoch"}},"required":["type","sessionId"],"$id":"spec://export/JoinSession"};
-const schema54 = {"description":"Non-negative integer.","type":"integer","minimum":0};
-const schema55 = {"description":"Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch.","type":"string","minLength":1,"maxLength":64};
+const schema52 = {"description":"Subscribes the connection to the events of a session. After the reply, the events after `afterSeq` follow in order\nand each exactly once, then `session_synced`, then live events. Without `afterSeq` only live events follow. Joining a\nsession again restarts from the given cursor.\n\nIf the log cannot be read, an `error` with this `messageType` and without `ref` takes the place of `session_synced`,\nand the connection is no longer subscribed. Fails with `INVALID_STATE` if the connection has already joined\n`joinedSessions` other sessions.","type":"object","properties":{"type":{"type":"string","const":"join_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"afterSeq":{"description":"`seq` of the last event that the client has; 0 replays the whole log. Omit it to receive only live events.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"`epoch` of the log that `afterSeq` refers to. Clients that store a cursor SHOULD send it: if the log has another\nepoch, all events are replayed from 1 (`resume: \"reset\"`), so that a client never mixes the events of two logs.","$ref":"spec://protocol/#/$defs/Epoch"}},"required":["type","sessionId"],"$id":"spec://export/JoinSession"};
+const schema55 = {"description":"Non-negative integer.","type":"integer","minimum":0};
+const schema56 = {"description":"Identifies an incarnation of a session's log. Restoring a log from a backup or forking it creates a new epoch.","type":"string","minLength":1,"maxLength":64};
 
 function validate26(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/JoinSession" */;
@@ -1798,7 +1858,7 @@ return errors === 0;
 }
 
 export const LeaveSession = validate27;
-const schema56 = {"description":"Unsubscribes the connection from a session. Has no effect if the connection has not joined it.","type":"object","properties":{"type":{"type":"string","const":"leave_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/LeaveSession"};
+const schema57 = {"description":"Unsubscribes the connection from a session. Has no effect if the connection has not joined it.","type":"object","properties":{"type":{"type":"string","const":"leave_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/LeaveSession"};
 
 function validate27(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/LeaveSession" */;
@@ -1895,13 +1955,13 @@ return errors === 0;
 }
 
 export const RunTurn = validate28;
-const schema59 = {"description":"Runs a turn: sends a prompt to the session's agent and starts the agent if necessary. The reply `ack` means that the\nturn is accepted and recorded; it is sent before the turn's `turn_started`. Each turn has exactly one `turn_started`\nand exactly one end: `turn_complete`, `turn_stopped` or `turn_error`. Fails with `SESSION_ARCHIVED` if the session is\narchived.","type":"object","properties":{"type":{"type":"string","const":"run_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"text":{"description":"Prompt for the agent.","$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"description":"Idempotency key chosen by the client, unique for each turn of the session. If it was used before, no new turn\nstarts and the reply names the earlier turn with `duplicate: true`. A client that lost its connection can therefore\nsend the message again.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"description":"Action to take if another turn is running or queued.\n- `reject`: fail with `TURN_IN_PROGRESS`, unless the only other turn is being stopped or was started by the agent.\n- `queue`: run this turn after those accepted earlier. Queued turns survive a restart of the gateway.\n- `interrupt`: stop the running turn and run this one before the queued turns.\n\n`queue` and `interrupt` fail with `QUEUE_FULL` if `queuedTurns` turns are queued; the running turn is then not\nstopped.","type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"description":"Files to send with the prompt.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["type","sessionId","text"],"$id":"spec://export/RunTurn"};
-const schema62 = {"description":"Text that a user sends to an agent.","type":"string","minLength":1,"maxLength":100000};
-const schema63 = {"description":"Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value.","type":"string","minLength":1,"maxLength":64};
-const schema64 = {"description":"A file sent with a prompt.","anyOf":[{"$ref":"spec://protocol/#/$defs/InlineAttachment"},{"$ref":"spec://protocol/#/$defs/FileAttachment"}]};
-const schema65 = {"description":"A file sent with a prompt, including its content.","type":"object","properties":{"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`.","type":"string","minLength":1,"maxLength":127},"data":{"description":"Content of the file, in base64.","$ref":"spec://protocol/#/$defs/Base64"}},"required":["name","mimeType","data"]};
-const schema66 = {"description":"Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes.","type":"string","pattern":"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"};
-const pattern15 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$", "");
+const schema60 = {"description":"Runs a turn: sends a prompt to the session's agent and starts the agent if necessary. The reply `ack` means that the\nturn is accepted and recorded; it is sent before the turn's `turn_started`. Each turn has exactly one `turn_started`\nand exactly one end: `turn_complete`, `turn_stopped` or `turn_error`. Fails with `SESSION_ARCHIVED` if the session is\narchived.","type":"object","properties":{"type":{"type":"string","const":"run_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"text":{"description":"Prompt for the agent.","$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"description":"Idempotency key chosen by the client, unique for each turn of the session. If it was used before, no new turn\nstarts and the reply names the earlier turn with `duplicate: true`. A client that lost its connection can therefore\nsend the message again.","$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"description":"Action to take if another turn is running or queued.\n- `reject`: fail with `TURN_IN_PROGRESS`, unless the only other turn is being stopped or was started by the agent.\n- `queue`: run this turn after those accepted earlier. Queued turns survive a restart of the gateway.\n- `interrupt`: stop the running turn and run this one before the queued turns.\n\n`queue` and `interrupt` fail with `QUEUE_FULL` if `queuedTurns` turns are queued; the running turn is then not\nstopped.","type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"description":"Files to send with the prompt.","type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["type","sessionId","text"],"$id":"spec://export/RunTurn"};
+const schema63 = {"description":"Text that a user sends to an agent.","type":"string","minLength":1,"maxLength":100000};
+const schema64 = {"description":"Turn ID chosen by the client, to make a retry safe. A session runs at most one turn for each value.","type":"string","minLength":1,"maxLength":64};
+const schema65 = {"description":"A file sent with a prompt.","anyOf":[{"$ref":"spec://protocol/#/$defs/InlineAttachment"},{"$ref":"spec://protocol/#/$defs/FileAttachment"}]};
+const schema66 = {"description":"A file sent with a prompt, including its content.","type":"object","properties":{"name":{"description":"File name.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`.","type":"string","minLength":1,"maxLength":127},"data":{"description":"Content of the file, in base64.","$ref":"spec://protocol/#/$defs/Base64"}},"required":["name","mimeType","data"]};
+const schema67 = {"description":"Base64 (RFC 4648, section 4) with padding. Empty if there are no bytes.","type":"string","pattern":"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"};
+const pattern16 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$", "");
 
 function validate30(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -1974,7 +2034,7 @@ const _errs5 = errors;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern15.test(data2)){
+if(!pattern16.test(data2)){
 validate30.errors = [{instancePath:instancePath+"/data",schemaPath:"spec://protocol/#/$defs/Base64/pattern",keyword:"pattern",params:{pattern: "^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"},message:"must match pattern \""+"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"+"\""}];
 return false;
 }
@@ -2002,8 +2062,8 @@ validate30.errors = vErrors;
 return errors === 0;
 }
 
-const schema67 = {"description":"A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its\nown copy, so the uploaded file can be deleted afterwards.","type":"object","properties":{"name":{"description":"File name. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":127},"fileId":{"description":"ID of the uploaded file.","$ref":"spec://protocol/#/$defs/FileId"}},"required":["fileId"]};
-const schema68 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema68 = {"description":"A previously uploaded file sent with a prompt. The turn fails with `FILE_NOT_FOUND` if the file does not exist. The session keeps its\nown copy, so the uploaded file can be deleted afterwards.","type":"object","properties":{"name":{"description":"File name. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":255},"mimeType":{"description":"Media type, for example `image/png`. By default that of the uploaded file.","type":"string","minLength":1,"maxLength":127},"fileId":{"description":"ID of the uploaded file.","$ref":"spec://protocol/#/$defs/FileId"}},"required":["fileId"]};
+const schema69 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate32(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2305,7 +2365,7 @@ validate28.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/proper
 return false;
 }
 if(!(((data5 === "reject") || (data5 === "queue")) || (data5 === "interrupt"))){
-validate28.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema59.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
+validate28.errors = [{instancePath:instancePath+"/whenBusy",schemaPath:"#/properties/whenBusy/enum",keyword:"enum",params:{allowedValues: schema60.properties.whenBusy.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -2363,7 +2423,7 @@ return errors === 0;
 }
 
 export const StopTurn = validate35;
-const schema69 = {"description":"Stops the running turn. The agent is asked to end the turn and is killed if it does not do so within\n`agentStopTimeout`. Fails with `NO_ACTIVE_TURN` if no turn is running.","type":"object","properties":{"type":{"type":"string","const":"stop_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/StopTurn"};
+const schema70 = {"description":"Stops the running turn. The agent is asked to end the turn and is killed if it does not do so within\n`agentStopTimeout`. Fails with `NO_ACTIVE_TURN` if no turn is running.","type":"object","properties":{"type":{"type":"string","const":"stop_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"],"$id":"spec://export/StopTurn"};
 
 function validate35(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/StopTurn" */;
@@ -2460,7 +2520,7 @@ return errors === 0;
 }
 
 export const Steer = validate36;
-const schema72 = {"description":"Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted\nand continues with the guidance. Fails with `NO_ACTIVE_TURN` if no turn is running.","type":"object","properties":{"type":{"type":"string","const":"steer"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"content":{"description":"Guidance for the agent.","$ref":"spec://protocol/#/$defs/Prompt"}},"required":["type","sessionId","content"],"$id":"spec://export/Steer"};
+const schema73 = {"description":"Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted\nand continues with the guidance. Fails with `NO_ACTIVE_TURN` if no turn is running.","type":"object","properties":{"type":{"type":"string","const":"steer"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"content":{"description":"Guidance for the agent.","$ref":"spec://protocol/#/$defs/Prompt"}},"required":["type","sessionId","content"],"$id":"spec://export/Steer"};
 
 function validate36(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/Steer" */;
@@ -2586,9 +2646,9 @@ return errors === 0;
 }
 
 export const AnswerQuestion = validate37;
-const schema76 = {"description":"Answers a question or permission request of the agent. A question takes `answers`, or `optionId` if it offers\noptions; a permission request takes `optionId`. Only the first answer counts; later ones fail with\n`QUESTION_NOT_FOUND`.","type":"object","properties":{"type":{"type":"string","const":"answer_question"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"requestId":{"description":"Question or permission request to answer.","$ref":"spec://protocol/#/$defs/RequestId"},"answers":{"description":"Answers to a question, by the names of its `fields`.","type":"object","additionalProperties":true},"optionId":{"description":"The chosen option, one of the `options` of the request.","$ref":"spec://protocol/#/$defs/OptionId"},"dismissed":{"description":"True to decline the question or reject the permission. `answers` and `optionId` are then ignored.","type":"boolean","default":false}},"required":["type","sessionId","requestId"],"$id":"spec://export/AnswerQuestion"};
-const schema79 = {"description":"ID of a question or permission request from an agent. Unique within the session.","type":"string","minLength":1,"maxLength":128};
-const schema80 = {"description":"ID of an answer that can be chosen. Unique within the question or permission request.","type":"string","minLength":1,"maxLength":128};
+const schema77 = {"description":"Answers a question or permission request of the agent. A question takes `answers`, or `optionId` if it offers\noptions; a permission request takes `optionId`. Only the first answer counts; later ones fail with\n`QUESTION_NOT_FOUND`.","type":"object","properties":{"type":{"type":"string","const":"answer_question"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"requestId":{"description":"Question or permission request to answer.","$ref":"spec://protocol/#/$defs/RequestId"},"answers":{"description":"Answers to a question, by the names of its `fields`.","type":"object","additionalProperties":true},"optionId":{"description":"The chosen option, one of the `options` of the request.","$ref":"spec://protocol/#/$defs/OptionId"},"dismissed":{"description":"True to decline the question or reject the permission. `answers` and `optionId` are then ignored.","type":"boolean","default":false}},"required":["type","sessionId","requestId"],"$id":"spec://export/AnswerQuestion"};
+const schema80 = {"description":"ID of a question or permission request from an agent. Unique within the session.","type":"string","minLength":1,"maxLength":128};
+const schema81 = {"description":"ID of an answer that can be chosen. Unique within the question or permission request.","type":"string","minLength":1,"maxLength":128};
 
 function validate37(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AnswerQuestion" */;
@@ -2772,7 +2832,7 @@ return errors === 0;
 }
 
 export const GetHistory = validate38;
-const schema81 = {"description":"Returns the messages of the conversation. Pages go from newest to oldest; messages within a page are in chronological\norder.","type":"object","properties":{"type":{"type":"string","const":"get_history"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"beforeSeq":{"description":"Return only messages before this `seq`: the `nextBeforeSeq` of the previous page. Omit it for the newest messages.","type":"integer","minimum":1},"limit":{"description":"Maximum number of messages to return.","type":"integer","minimum":1,"maximum":500,"default":100}},"required":["type","sessionId"],"$id":"spec://export/GetHistory"};
+const schema82 = {"description":"Returns the messages of the conversation. Pages go from newest to oldest; messages within a page are in chronological\norder.","type":"object","properties":{"type":{"type":"string","const":"get_history"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"beforeSeq":{"description":"Return only messages before this `seq`: the `nextBeforeSeq` of the previous page. Omit it for the newest messages.","type":"integer","minimum":1},"limit":{"description":"Maximum number of messages to return.","type":"integer","minimum":1,"maximum":500,"default":100}},"required":["type","sessionId"],"$id":"spec://export/GetHistory"};
 
 function validate38(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GetHistory" */;
@@ -2917,7 +2977,7 @@ return errors === 0;
 }
 
 export const GetEvents = validate39;
-const schema84 = {"description":"Returns events of the session's log, oldest first.","type":"object","properties":{"type":{"type":"string","const":"get_events"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"afterSeq":{"description":"Return events after this `seq`; 0 starts at the beginning of the log.","$ref":"spec://protocol/#/$defs/Count","default":0},"limit":{"description":"Maximum number of events to return.","type":"integer","minimum":1,"maximum":1000,"default":500}},"required":["type","sessionId"],"$id":"spec://export/GetEvents"};
+const schema85 = {"description":"Returns events of the session's log, oldest first.","type":"object","properties":{"type":{"type":"string","const":"get_events"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"afterSeq":{"description":"Return events after this `seq`; 0 starts at the beginning of the log.","$ref":"spec://protocol/#/$defs/Count","default":0},"limit":{"description":"Maximum number of events to return.","type":"integer","minimum":1,"maximum":1000,"default":500}},"required":["type","sessionId"],"$id":"spec://export/GetEvents"};
 
 function validate39(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GetEvents" */;
@@ -3061,7 +3121,7 @@ return errors === 0;
 }
 
 export const Ping = validate40;
-const schema88 = {"description":"Checks that the connection is alive.","type":"object","properties":{"type":{"type":"string","const":"ping"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"ts":{"description":"Time on the client's clock, for measuring latency. The reply returns it as `clientTs`.","type":"number"}},"required":["type"],"$id":"spec://export/Ping"};
+const schema89 = {"description":"Checks that the connection is alive.","type":"object","properties":{"type":{"type":"string","const":"ping"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"ts":{"description":"Time on the client's clock, for measuring latency. The reply returns it as `clientTs`.","type":"number"}},"required":["type"],"$id":"spec://export/Ping"};
 
 function validate40(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/Ping" */;
@@ -3146,8 +3206,8 @@ return errors === 0;
 }
 
 export const ListFiles = validate41;
-const schema90 = {"description":"Lists a folder of the session's workspace.","type":"object","properties":{"type":{"type":"string","const":"list_files"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the folder, relative to the workspace; empty for the workspace itself.","$ref":"spec://protocol/#/$defs/WorkspacePath","default":""},"depth":{"description":"Number of folder levels to list. 1 lists only the direct entries of the folder.","type":"integer","minimum":1,"maximum":10,"default":1}},"required":["type","sessionId"],"$id":"spec://export/ListFiles"};
-const schema93 = {"description":"Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the\npath is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.","type":"string","maxLength":4096};
+const schema91 = {"description":"Lists a folder of the session's workspace.","type":"object","properties":{"type":{"type":"string","const":"list_files"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the folder, relative to the workspace; empty for the workspace itself.","$ref":"spec://protocol/#/$defs/WorkspacePath","default":""},"depth":{"description":"Number of folder levels to list. 1 lists only the direct entries of the folder.","type":"integer","minimum":1,"maximum":10,"default":1}},"required":["type","sessionId"],"$id":"spec://export/ListFiles"};
+const schema94 = {"description":"Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the\npath is absolute, contains a `..` segment or NUL, or leads out of the workspace through a link.","type":"string","maxLength":4096};
 
 function validate41(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ListFiles" */;
@@ -3291,7 +3351,7 @@ return errors === 0;
 }
 
 export const ReadFile = validate42;
-const schema94 = {"description":"Reads the current content of a file in the session's workspace.","type":"object","properties":{"type":{"type":"string","const":"read_file"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1}},"required":["type","sessionId","path"],"$id":"spec://export/ReadFile"};
+const schema95 = {"description":"Reads the current content of a file in the session's workspace.","type":"object","properties":{"type":{"type":"string","const":"read_file"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1}},"required":["type","sessionId","path"],"$id":"spec://export/ReadFile"};
 
 function validate42(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ReadFile" */;
@@ -3416,7 +3476,7 @@ return errors === 0;
 }
 
 export const GetFileHistory = validate43;
-const schema97 = {"description":"Lists the stored versions of a file, oldest first. Deleted files keep their versions. Files that `file_changed` does\nnot report have none.","type":"object","properties":{"type":{"type":"string","const":"file_history"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1}},"required":["type","sessionId","path"],"$id":"spec://export/GetFileHistory"};
+const schema98 = {"description":"Lists the stored versions of a file, oldest first. Deleted files keep their versions. Files that `file_changed` does\nnot report have none.","type":"object","properties":{"type":{"type":"string","const":"file_history"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1}},"required":["type","sessionId","path"],"$id":"spec://export/GetFileHistory"};
 
 function validate43(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GetFileHistory" */;
@@ -3541,8 +3601,8 @@ return errors === 0;
 }
 
 export const GetFileAtIteration = validate44;
-const schema100 = {"description":"Reads a stored version of a file.","type":"object","properties":{"type":{"type":"string","const":"file_at_iteration"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Version to read, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["type","sessionId","path","iteration"],"$id":"spec://export/GetFileAtIteration"};
-const schema103 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file.","type":"integer","minimum":1};
+const schema101 = {"description":"Reads a stored version of a file.","type":"object","properties":{"type":{"type":"string","const":"file_at_iteration"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Version to read, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["type","sessionId","path","iteration"],"$id":"spec://export/GetFileAtIteration"};
+const schema104 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file.","type":"integer","minimum":1};
 
 function validate44(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/GetFileAtIteration" */;
@@ -3690,7 +3750,7 @@ return errors === 0;
 }
 
 export const RestoreFile = validate45;
-const schema104 = {"description":"Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails\nwith `TURN_IN_PROGRESS` while a turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.","type":"object","properties":{"type":{"type":"string","const":"restore_file"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Version to restore, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["type","sessionId","path","iteration"],"$id":"spec://export/RestoreFile"};
+const schema105 = {"description":"Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails\nwith `TURN_IN_PROGRESS` while a turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.","type":"object","properties":{"type":{"type":"string","const":"restore_file"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"path":{"description":"Path of the file, relative to the workspace.","type":"string","maxLength":4096,"minLength":1},"iteration":{"description":"Version to restore, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["type","sessionId","path","iteration"],"$id":"spec://export/RestoreFile"};
 
 function validate45(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RestoreFile" */;
@@ -3838,8 +3898,8 @@ return errors === 0;
 }
 
 export const RewindSession = validate46;
-const schema108 = {"description":"Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does\nnot remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all\nevents. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no such turn.","type":"object","properties":{"type":{"type":"string","const":"rewind_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"},"confirm":{"description":"Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a\nrewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.","type":"boolean","default":false}},"required":["type","sessionId","turnId"],"$id":"spec://export/RewindSession"};
-const schema111 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema109 = {"description":"Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does\nnot remember the rewound turns. `session_rewound` reports it, followed by a `file_restored` for each changed file. The log keeps all\nevents. Fails with `TURN_IN_PROGRESS` while a turn is running or queued, and with `NOT_FOUND` if the conversation has no such turn.","type":"object","properties":{"type":{"type":"string","const":"rewind_session"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"First turn to rewind.","$ref":"spec://protocol/#/$defs/TurnId"},"confirm":{"description":"Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a\nrewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.","type":"boolean","default":false}},"required":["type","sessionId","turnId"],"$id":"spec://export/RewindSession"};
+const schema112 = {"description":"Turn ID, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/RewindSession" */;
@@ -3973,11 +4033,11 @@ return errors === 0;
 }
 
 export const ManageMembers = validate47;
-const schema112 = {"description":"Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.\nOnly an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).\nAn API key, or a member with a custom role, must have all permissions of the role that is assigned, and of the member\nwho is changed or removed.","type":"object","properties":{"type":{"type":"string","const":"manage_members"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"action":{"description":"Operation to perform. `list` changes nothing.","type":"string","enum":["list","add","set_role","remove"]},"userId":{"description":"User to add, change or remove. Required unless `action` is `list`.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role to assign. `add` and `set_role` require either `role` or `customRole`.","$ref":"spec://protocol/#/$defs/Role"},"customRole":{"description":"Custom role to assign, in place of `role`. The caller must have all of its permissions.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["type","action"],"$id":"spec://export/ManageMembers"};
-const schema114 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
-const schema115 = {"description":"Role of a member in a tenant.","type":"string","enum":["owner","admin","billing_admin","member","viewer"]};
-const schema116 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
-const pattern29 = new RegExp("^[a-z][a-z0-9_-]*$", "");
+const schema113 = {"description":"Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.\nOnly an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).\nAn API key, or a member with a custom role, must have all permissions of the role that is assigned, and of the member\nwho is changed or removed.","type":"object","properties":{"type":{"type":"string","const":"manage_members"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"action":{"description":"Operation to perform. `list` changes nothing.","type":"string","enum":["list","add","set_role","remove"]},"userId":{"description":"User to add, change or remove. Required unless `action` is `list`.","$ref":"spec://protocol/#/$defs/UserId"},"role":{"description":"Role to assign. `add` and `set_role` require either `role` or `customRole`.","$ref":"spec://protocol/#/$defs/Role"},"customRole":{"description":"Custom role to assign, in place of `role`. The caller must have all of its permissions.","$ref":"spec://protocol/#/$defs/RoleName"}},"required":["type","action"],"$id":"spec://export/ManageMembers"};
+const schema115 = {"description":"User ID: the claim `sub` of the access token.","type":"string","minLength":1,"maxLength":255};
+const schema116 = {"description":"Role of a member in a tenant.","type":"string","enum":["owner","admin","billing_admin","member","viewer"]};
+const schema117 = {"description":"Name of a role: a predefined one, such as `member`, or a custom one.","type":"string","minLength":1,"maxLength":64,"pattern":"^[a-z][a-z0-9_-]*$"};
+const pattern30 = new RegExp("^[a-z][a-z0-9_-]*$", "");
 
 function validate47(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ManageMembers" */;
@@ -4044,7 +4104,7 @@ validate47.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properti
 return false;
 }
 if(!((((data2 === "list") || (data2 === "add")) || (data2 === "set_role")) || (data2 === "remove"))){
-validate47.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/enum",keyword:"enum",params:{allowedValues: schema112.properties.action.enum},message:"must be equal to one of the allowed values"}];
+validate47.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/enum",keyword:"enum",params:{allowedValues: schema113.properties.action.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs6 === errors;
@@ -4089,7 +4149,7 @@ validate47.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://proto
 return false;
 }
 if(!(((((data4 === "owner") || (data4 === "admin")) || (data4 === "billing_admin")) || (data4 === "member")) || (data4 === "viewer"))){
-validate47.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/Role/enum",keyword:"enum",params:{allowedValues: schema115.enum},message:"must be equal to one of the allowed values"}];
+validate47.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/Role/enum",keyword:"enum",params:{allowedValues: schema116.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs11 === errors;
@@ -4104,7 +4164,7 @@ const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data5 === "string"){
-if(!pattern29.test(data5)){
+if(!pattern30.test(data5)){
 validate47.errors = [{instancePath:instancePath+"/customRole",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
 return false;
 }
@@ -4148,7 +4208,7 @@ return errors === 0;
 }
 
 export const WatchSessions = validate48;
-const schema117 = {"description":"Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state\nfollows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,\nqueued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live\nchanges follow. No change is lost in between.\n\nSend the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted\nsessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,\n`session_unarchived` and `session_deleted`.","type":"object","properties":{"type":{"type":"string","const":"watch_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"recent":{"description":"Number of most recently updated sessions to report at first, in addition to those at work. Archived ones are omitted.\n`list_sessions` returns older ones.","type":"integer","minimum":0,"maximum":200,"default":50}},"required":["type"],"$id":"spec://export/WatchSessions"};
+const schema118 = {"description":"Subscribes the connection to the activity of all sessions of the tenant, without joining them. After the reply, the current state\nfollows, with one `session_activity` for each session: first those that wait for an answer, then the others whose turn is running,\nqueued, or was interrupted by the end of the gateway, then the most recently updated ones. `activity_synced` ends it, and live\nchanges follow. No change is lost in between.\n\nSend the message again after a reconnect, or at any time, to receive the current state again. New, renamed, archived and deleted\nsessions are reported to every connection of the tenant, as `session_created`, `session_updated`, `session_archived`,\n`session_unarchived` and `session_deleted`.","type":"object","properties":{"type":{"type":"string","const":"watch_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"recent":{"description":"Number of most recently updated sessions to report at first, in addition to those at work. Archived ones are omitted.\n`list_sessions` returns older ones.","type":"integer","minimum":0,"maximum":200,"default":50}},"required":["type"],"$id":"spec://export/WatchSessions"};
 
 function validate48(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WatchSessions" */;
@@ -4245,7 +4305,7 @@ return errors === 0;
 }
 
 export const UnwatchSessions = validate49;
-const schema119 = {"description":"Ends the subscription of `watch_sessions`. Has no effect if there is none.","type":"object","properties":{"type":{"type":"string","const":"unwatch_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"}},"required":["type"],"$id":"spec://export/UnwatchSessions"};
+const schema120 = {"description":"Ends the subscription of `watch_sessions`. Has no effect if there is none.","type":"object","properties":{"type":{"type":"string","const":"unwatch_sessions"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"}},"required":["type"],"$id":"spec://export/UnwatchSessions"};
 
 function validate49(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/UnwatchSessions" */;
@@ -4316,7 +4376,7 @@ return errors === 0;
 }
 
 export const ChangeQueuedTurn = validate50;
-const schema121 = {"description":"Changes the text of a queued turn, or moves the turn within the queue. Fails with `TURN_NOT_QUEUED` and changes nothing if the turn\nhas started in the meantime.","type":"object","properties":{"type":{"type":"string","const":"change_queued_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The queued turn.","$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"New prompt. By default the prompt stays the same. Attachments always do.","$ref":"spec://protocol/#/$defs/Prompt"},"position":{"description":"New position in the queue, starting at 1. A position beyond the end moves the turn to the end. Turns that interrupt the running one\nstay at the front. By default the position stays the same.","type":"integer","minimum":1}},"required":["type","sessionId","turnId"],"$id":"spec://export/ChangeQueuedTurn"};
+const schema122 = {"description":"Changes the text of a queued turn, or moves the turn within the queue. Fails with `TURN_NOT_QUEUED` and changes nothing if the turn\nhas started in the meantime.","type":"object","properties":{"type":{"type":"string","const":"change_queued_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The queued turn.","$ref":"spec://protocol/#/$defs/TurnId"},"text":{"description":"New prompt. By default the prompt stays the same. Attachments always do.","$ref":"spec://protocol/#/$defs/Prompt"},"position":{"description":"New position in the queue, starting at 1. A position beyond the end moves the turn to the end. Turns that interrupt the running one\nstay at the front. By default the position stays the same.","type":"integer","minimum":1}},"required":["type","sessionId","turnId"],"$id":"spec://export/ChangeQueuedTurn"};
 
 function validate50(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ChangeQueuedTurn" */;
@@ -4490,7 +4550,7 @@ return errors === 0;
 }
 
 export const WithdrawTurn = validate51;
-const schema126 = {"description":"Withdraws a queued turn, and releases the credits reserved for it. The agent never receives it. Once the turns before it have ended,\n`turn_started` and `turn_stopped` with `withdrawn: true` close it in the log. Fails with `TURN_NOT_QUEUED` and changes nothing if the\nturn has started in the meantime; `stop_turn` stops it then.","type":"object","properties":{"type":{"type":"string","const":"withdraw_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The queued turn.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["type","sessionId","turnId"],"$id":"spec://export/WithdrawTurn"};
+const schema127 = {"description":"Withdraws a queued turn, and releases the credits reserved for it. The agent never receives it. Once the turns before it have ended,\n`turn_started` and `turn_stopped` with `withdrawn: true` close it in the log. Fails with `TURN_NOT_QUEUED` and changes nothing if the\nturn has started in the meantime; `stop_turn` stops it then.","type":"object","properties":{"type":{"type":"string","const":"withdraw_turn"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"The queued turn.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["type","sessionId","turnId"],"$id":"spec://export/WithdrawTurn"};
 
 function validate51(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WithdrawTurn" */;
@@ -4613,7 +4673,7 @@ return errors === 0;
 }
 
 export const SetMode = validate52;
-const schema130 = {"description":"Changes the mode of the session's agent. Starts the agent if necessary. The reply is sent once the agent has confirmed the change,\nwhich `settings.updated` reports. Fails with `INVALID_MESSAGE` if the agent does not have the mode.","type":"object","properties":{"type":{"type":"string","const":"set_mode"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"modeId":{"description":"The new mode, one of those in `settings.updated`.","type":"string","minLength":1,"maxLength":256}},"required":["type","sessionId","modeId"],"$id":"spec://export/SetMode"};
+const schema131 = {"description":"Changes the mode of the session's agent. Starts the agent if necessary. The reply is sent once the agent has confirmed the change,\nwhich `settings.updated` reports. Fails with `INVALID_MESSAGE` if the agent does not have the mode.","type":"object","properties":{"type":{"type":"string","const":"set_mode"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"modeId":{"description":"The new mode, one of those in `settings.updated`.","type":"string","minLength":1,"maxLength":256}},"required":["type","sessionId","modeId"],"$id":"spec://export/SetMode"};
 
 function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SetMode" */;
@@ -4738,7 +4798,7 @@ return errors === 0;
 }
 
 export const SetOption = validate53;
-const schema133 = {"description":"Changes an option of the session's agent. Otherwise like `set_mode`. Fails with `INVALID_MESSAGE` if the agent does not have the\noption, or if the value is not valid for it.","type":"object","properties":{"type":{"type":"string","const":"set_option"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"optionId":{"description":"The option, one of those in `settings.updated`.","type":"string","minLength":1,"maxLength":256},"value":{"description":"The new value: one of the option's `choices`, or true or false.","anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}},"required":["type","sessionId","optionId","value"],"$id":"spec://export/SetOption"};
+const schema134 = {"description":"Changes an option of the session's agent. Otherwise like `set_mode`. Fails with `INVALID_MESSAGE` if the agent does not have the\noption, or if the value is not valid for it.","type":"object","properties":{"type":{"type":"string","const":"set_option"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"optionId":{"description":"The option, one of those in `settings.updated`.","type":"string","minLength":1,"maxLength":256},"value":{"description":"The new value: one of the option's `choices`, or true or false.","anyOf":[{"$ref":"spec://protocol/#/$defs/OptionValue"},{"type":"boolean"}]}},"required":["type","sessionId","optionId","value"],"$id":"spec://export/SetOption"};
 
 function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/SetOption" */;
@@ -4941,8 +5001,8 @@ return errors === 0;
 }
 
 export const AttachProcess = validate54;
-const schema137 = {"description":"Subscribes to the screen of a process. A `process.screen` with `snapshot` follows the reply, also if the connection is attached already.\nFails with `INVALID_STATE` unless the connection has joined the session, and with `NOT_FOUND` if the process does not exist. The\nsubscription ends when the connection leaves the session, or its caller loses the permission.","type":"object","properties":{"type":{"type":"string","const":"attach_process"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["type","sessionId","processId"],"$id":"spec://export/AttachProcess"};
-const schema140 = {"description":"ID of a process that the gateway runs for a session.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema138 = {"description":"Subscribes to the screen of a process. A `process.screen` with `snapshot` follows the reply, also if the connection is attached already.\nFails with `INVALID_STATE` unless the connection has joined the session, and with `NOT_FOUND` if the process does not exist. The\nsubscription ends when the connection leaves the session, or its caller loses the permission.","type":"object","properties":{"type":{"type":"string","const":"attach_process"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["type","sessionId","processId"],"$id":"spec://export/AttachProcess"};
+const schema141 = {"description":"ID of a process that the gateway runs for a session.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 
 function validate54(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/AttachProcess" */;
@@ -5065,7 +5125,7 @@ return errors === 0;
 }
 
 export const DetachProcess = validate55;
-const schema141 = {"description":"Unsubscribes from the screen of a process. The process continues. Succeeds also if the connection is not attached.","type":"object","properties":{"type":{"type":"string","const":"detach_process"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["type","sessionId","processId"],"$id":"spec://export/DetachProcess"};
+const schema142 = {"description":"Unsubscribes from the screen of a process. The process continues. Succeeds also if the connection is not attached.","type":"object","properties":{"type":{"type":"string","const":"detach_process"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["type","sessionId","processId"],"$id":"spec://export/DetachProcess"};
 
 function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/DetachProcess" */;
@@ -5188,7 +5248,7 @@ return errors === 0;
 }
 
 export const WriteProcess = validate56;
-const schema145 = {"description":"Sends keys or pasted text to the terminal of a process. The input is not stored. Fails with `INVALID_STATE` if the process has exited,\nor has left more than `processInputBytes` unread. Counts towards `processInputsPerWindow` instead of `messagesPerWindow`.","type":"object","properties":{"type":{"type":"string","const":"write_process"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"},"data":{"description":"The input, with the escape sequences of xterm. Enter is a carriage return.","type":"string","minLength":1,"maxLength":65536}},"required":["type","sessionId","processId","data"],"$id":"spec://export/WriteProcess"};
+const schema146 = {"description":"Sends keys or pasted text to the terminal of a process. The input is not stored. Fails with `INVALID_STATE` if the process has exited,\nor has left more than `processInputBytes` unread. Counts towards `processInputsPerWindow` instead of `messagesPerWindow`.","type":"object","properties":{"type":{"type":"string","const":"write_process"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"},"data":{"description":"The input, with the escape sequences of xterm. Enter is a carriage return.","type":"string","minLength":1,"maxLength":65536}},"required":["type","sessionId","processId","data"],"$id":"spec://export/WriteProcess"};
 
 function validate56(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WriteProcess" */;
@@ -5339,9 +5399,9 @@ return errors === 0;
 }
 
 export const ResizeProcess = validate57;
-const schema149 = {"description":"Changes the size of the terminal of a process, for all attached connections. Fails with `INVALID_STATE` if the process has exited. Counts\ntowards `processInputsPerWindow` instead of `messagesPerWindow`.","type":"object","properties":{"type":{"type":"string","const":"resize_process"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"},"columns":{"$ref":"spec://protocol/#/$defs/TerminalColumns"},"rows":{"$ref":"spec://protocol/#/$defs/TerminalRows"}},"required":["type","sessionId","processId","columns","rows"],"$id":"spec://export/ResizeProcess"};
-const schema153 = {"description":"Width of a terminal, in characters.","type":"integer","minimum":2,"maximum":1000};
-const schema154 = {"description":"Height of a terminal, in lines.","type":"integer","minimum":1,"maximum":500};
+const schema150 = {"description":"Changes the size of the terminal of a process, for all attached connections. Fails with `INVALID_STATE` if the process has exited. Counts\ntowards `processInputsPerWindow` instead of `messagesPerWindow`.","type":"object","properties":{"type":{"type":"string","const":"resize_process"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"},"columns":{"$ref":"spec://protocol/#/$defs/TerminalColumns"},"rows":{"$ref":"spec://protocol/#/$defs/TerminalRows"}},"required":["type","sessionId","processId","columns","rows"],"$id":"spec://export/ResizeProcess"};
+const schema154 = {"description":"Width of a terminal, in characters.","type":"integer","minimum":2,"maximum":1000};
+const schema155 = {"description":"Height of a terminal, in lines.","type":"integer","minimum":1,"maximum":500};
 
 function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/ResizeProcess" */;
@@ -5522,12 +5582,12 @@ return errors === 0;
 }
 
 export const JoinRoom = validate58;
-const schema155 = {"description":"Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client\nsubscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.\n\nFails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with\n`JOIN_DENIED` for the inbox of another member.","type":"object","properties":{"type":{"type":"string","const":"join_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"afterSeq":{"description":"Sequence number of the last event that the client has received. Without it, only new events follow.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"Epoch of the log that `afterSeq` refers to.","$ref":"spec://protocol/#/$defs/Epoch"},"events":{"description":"Names of the events to receive; the room's `defaultSubscriptions` by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId"],"$id":"spec://export/JoinRoom"};
-const schema157 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]*|inbox:.+)$"};
-const pattern44 = new RegExp("^([a-z0-9._-]*|inbox:.+)$", "");
-const schema160 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema161 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
-const pattern45 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
+const schema156 = {"description":"Joins a room. After `room_joined`, the events after `afterSeq` follow, then `room_synced`, then live events. No event that the client\nsubscribes to is lost or sent twice in between. A client that is rejected receives nothing of the room.\n\nFails with `ROOM_NOT_FOUND` for a private room that the caller may not see, with `ROOM_FULL` if it holds `maxSize` other people, and with\n`JOIN_DENIED` for the inbox of another member.","type":"object","properties":{"type":{"type":"string","const":"join_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"afterSeq":{"description":"Sequence number of the last event that the client has received. Without it, only new events follow.","$ref":"spec://protocol/#/$defs/Count"},"epoch":{"description":"Epoch of the log that `afterSeq` refers to.","$ref":"spec://protocol/#/$defs/Epoch"},"events":{"description":"Names of the events to receive; the room's `defaultSubscriptions` by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId"],"$id":"spec://export/JoinRoom"};
+const schema158 = {"description":"ID of a room, or `inbox:` and the ID of a member. An inbox holds the direct messages of a member: only its owner reads it, and all\nmembers send events of any name to it without joining. It stores the last 100.","type":"string","minLength":1,"maxLength":261,"pattern":"^([a-z0-9._-]*|inbox:.+)$"};
+const pattern45 = new RegExp("^([a-z0-9._-]*|inbox:.+)$", "");
+const schema161 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema162 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const pattern46 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
 
 function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -5547,7 +5607,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern45.test(data0)){
+if(!pattern46.test(data0)){
 validate59.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
 return false;
 }
@@ -5649,7 +5709,7 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern44.test(data2)){
+if(!pattern45.test(data2)){
 validate58.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
@@ -5755,7 +5815,7 @@ return errors === 0;
 }
 
 export const LeaveRoom = validate61;
-const schema162 = {"description":"Leaves a room. Has no effect if the connection has not joined it.","type":"object","properties":{"type":{"type":"string","const":"leave_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"}},"required":["type","roomId"],"$id":"spec://export/LeaveRoom"};
+const schema163 = {"description":"Leaves a room. Has no effect if the connection has not joined it.","type":"object","properties":{"type":{"type":"string","const":"leave_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"}},"required":["type","roomId"],"$id":"spec://export/LeaveRoom"};
 
 function validate61(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/LeaveRoom" */;
@@ -5820,7 +5880,7 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern44.test(data2)){
+if(!pattern45.test(data2)){
 validate61.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
@@ -5861,7 +5921,7 @@ return errors === 0;
 }
 
 export const SubscribeRoom = validate62;
-const schema165 = {"description":"Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room.","type":"object","properties":{"type":{"type":"string","const":"subscribe_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"events":{"description":"Names of the events to receive from now on.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId","events"],"$id":"spec://export/SubscribeRoom"};
+const schema166 = {"description":"Replaces the names of the events that the connection receives in a room. Fails with `FORBIDDEN` if it has not joined the room.","type":"object","properties":{"type":{"type":"string","const":"subscribe_room"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"events":{"description":"Names of the events to receive from now on.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"}},"required":["type","roomId","events"],"$id":"spec://export/SubscribeRoom"};
 
 function validate63(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -5881,7 +5941,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern45.test(data0)){
+if(!pattern46.test(data0)){
 validate63.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
 return false;
 }
@@ -5983,7 +6043,7 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern44.test(data2)){
+if(!pattern45.test(data2)){
 validate62.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
@@ -6037,11 +6097,11 @@ return errors === 0;
 }
 
 export const TriggerEvent = validate65;
-const schema170 = {"description":"Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender\nreceives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.\n\nThese messages count towards `triggersPerWindow` instead of `messagesPerWindow`.","type":"object","properties":{"type":{"type":"string","const":"trigger"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"event":{"description":"Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"data":{"description":"Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.","x-max-json-bytes":65536},"meta":{"description":"Additional data, which no schema checks.","type":"object","additionalProperties":true,"x-max-json-bytes":4096},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["type","roomId","event"],"$id":"spec://export/TriggerEvent"};
-const schema173 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
-const schema174 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
-const pattern50 = new RegExp("^[A-Za-z0-9._:/-]*$", "");
-const pattern51 = new RegExp("^[ -~]*$", "");
+const schema171 = {"description":"Sends an event to a room that the connection has joined, or to an inbox. The reply follows once the event is committed. The sender\nreceives its own event, before the reply, if it subscribes to it. Fails with `FORBIDDEN` if the connection has not joined the room.\n\nThese messages count towards `triggersPerWindow` instead of `messagesPerWindow`.","type":"object","properties":{"type":{"type":"string","const":"trigger"},"ref":{"description":"Correlation ID. The reply or error echoes it.","$ref":"spec://protocol/#/$defs/Ref"},"roomId":{"$ref":"spec://protocol/#/$defs/RoomAddress"},"event":{"description":"Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it.","$ref":"spec://protocol/#/$defs/RoomEventName"},"data":{"description":"Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.","x-max-json-bytes":65536},"meta":{"description":"Additional data, which no schema checks.","type":"object","additionalProperties":true,"x-max-json-bytes":4096},"clientEventId":{"$ref":"spec://protocol/#/$defs/ClientEventId"}},"required":["type","roomId","event"],"$id":"spec://export/TriggerEvent"};
+const schema174 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const schema175 = {"description":"Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value.","type":"string","minLength":1,"maxLength":64,"pattern":"^[ -~]*$"};
+const pattern51 = new RegExp("^[A-Za-z0-9._:/-]*$", "");
+const pattern52 = new RegExp("^[ -~]*$", "");
 
 function validate65(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/TriggerEvent" */;
@@ -6106,7 +6166,7 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern44.test(data2)){
+if(!pattern45.test(data2)){
 validate65.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomAddress/pattern",keyword:"pattern",params:{pattern: "^([a-z0-9._-]*|inbox:.+)$"},message:"must match pattern \""+"^([a-z0-9._-]*|inbox:.+)$"+"\""}];
 return false;
 }
@@ -6140,7 +6200,7 @@ const _errs9 = errors;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
-if(!pattern50.test(data3)){
+if(!pattern51.test(data3)){
 validate65.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
 return false;
 }
@@ -6207,7 +6267,7 @@ const _errs16 = errors;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data6 === "string"){
-if(!pattern51.test(data6)){
+if(!pattern52.test(data6)){
 validate65.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/pattern",keyword:"pattern",params:{pattern: "^[ -~]*$"},message:"must match pattern \""+"^[ -~]*$"+"\""}];
 return false;
 }

@@ -1,8 +1,9 @@
 /*
- * Modules on which no other module depends. Each is called with its context and `{ ...services, parts }` of `modules.ts`. The exported
+ * Modules on which no other module depends. Each is called with its context and `{ ...services, parts, credential }` of `modules.ts`. The exported
  * name is the module's name in the log, and hooks run in alphabetical order.
  */
 
 export { searchModule as search } from "../features/search/search-module.ts";
+export { setupModule as setup } from "../features/setup/setup-module.ts";
 export { webhooksModule as webhooks } from "../features/webhooks/webhooks-module.ts";
 export { processesModule as processes } from "../sessions/processes/processes-module.ts";

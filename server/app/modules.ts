@@ -109,7 +109,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     jobs,
     notifications,
     automations,
-    ...Object.entries(features).map(([name, create]) => ({ ...create(contextOf(name), { ...services, parts }), name })),
+    ...Object.entries(features).map(([name, create]) => ({ ...create(contextOf(name), { ...services, parts, credential }), name })),
     rooms,
     // The last one that sweeps, because moving files to a bucket can take long.
     use("files", uploadsModule, parts.uploads, people.permissionsOf),

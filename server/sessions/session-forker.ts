@@ -66,7 +66,7 @@ export class SessionForker {
    * @param keep returns the statements that store the answer to the request
    * @throws GatewayError INVALID_MESSAGE if `seq` is past the end of the log
    */
-  async fork(call: SessionCall, { seq, name }: Fork, keep: (record: SessionRecord) => Statement[]): Promise<Session> {
+  async fork(call: SessionCall, { seq, name, mcpServerNames }: Fork, keep: (record: SessionRecord) => Statement[]): Promise<Session> {
     const source = call.session;
     const { tenantId } = call.membership;
     // Files may have changed since the last turn.
@@ -78,7 +78,7 @@ export class SessionForker {
     const repository = source.record.repository === null ? null : unclonedOf(source.record.repository);
     const origin = source.record.source;
     const sourceOf = (fork: SessionRecord) => origin && forkedSource(origin, fork);
-    const storeServers = await this.#options.mcpServers.forFork(call, source.record.id);
+    const storeServers = await this.#options.mcpServers.forFork(call, { agentType, sessionId: source.record.id }, mcpServerNames);
     const credentialScope = await this.#options.scopeOf(call, agentType);
     const fork = await this.#options.directory.createFrom(
       tenantId,

@@ -16,9 +16,10 @@ import { SessionHomes } from "./agent/session-homes.ts";
 import { initialScope, type PersonalLookup } from "./credential-scope.ts";
 import { EventStreams } from "./event-streams.ts";
 import { HistoryService } from "./history/history-service.ts";
-import { AgentMcpServersOperations, SessionMcpServersOperations } from "./mcp/mcp-operations.ts";
+import { AgentMcpServersOperations, SessionMcpServersOperations, TenantMcpServersOperations } from "./mcp/mcp-operations.ts";
 import { MCP_SECRETS, McpServerStore } from "./mcp/mcp-server-store.ts";
 import { McpServers } from "./mcp/mcp-servers.ts";
+import { TenantMcpServers } from "./mcp/tenant-mcp-servers.ts";
 import { type BackgroundSessions, backgroundSessions } from "./owners/background-sessions.ts";
 import { SessionQueueOperations } from "./queue-operations.ts";
 import { FileSaver } from "./restoring/file-saver.ts";
@@ -86,7 +87,13 @@ export function sessionsModule(
     log,
   });
   const copies = new CopyRemover({ storage, checks, homes, gateways, now, log });
-  const mcpServers = new McpServers({ storage, store: new McpServerStore(storage, secrets), catalogue, networks: config.webhookNetworks });
+  const forMcp = { store: new McpServerStore(storage, secrets), networks: config.webhookNetworks };
+  const tenantServers = new TenantMcpServers({
+    ...forMcp,
+    credential: (tenantId, name) => credentials.find(tenantId, name),
+    permitsCommands: config.devMode || parts.sandboxPolicy.support.launcher !== null,
+  });
+  const mcpServers = new McpServers({ ...forMcp, ofTenant: tenantServers, catalogue });
   provisions.add(mcpServers.provide);
   provisions.add(async ({ session }) => ({ placeholderFile: layout.keyPlaceholder(session.id) }));
   provisions.add(homes.provide);
@@ -151,6 +158,7 @@ export function sessionsModule(
       sessionSettings: new SessionSettingsOperations(),
       sessionMcpServers: new SessionMcpServersOperations(mcpServers),
       agentMcpServers: new AgentMcpServersOperations(mcpServers, catalogue),
+      mcpServers: new TenantMcpServersOperations(tenantServers),
       sessionRewinds: new RewindsOperations(rewinds),
       sessionFiles: new SessionFilesOperations(files, new FileSaver(layout)),
       agentSignIns: new AgentSignInsOperations(signIns, { isPersonal: false }),

@@ -122,7 +122,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const repository = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);
     const branch = sessionBranch(branchHint ?? (name === DEFAULT_NAME ? "" : name), id);
     const source = wanted.source == null ? null : await repositories.findSource(tenantId, wanted.source, branch);
-    const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given.mcpServers);
+    const storeServers = await this.#options.mcpServers.forNewSession(call, agentType, given);
     const about = { id, source, name, projectId: projectId ?? null, metadata: metadata ?? {}, cwd: null, ...editor };
     const session = { agentType, repository, ...about, createdBy: userId, credentialScope: await this.#options.scopeOf(call, agentType) };
     const withServers: AlsoStore = (record) => [...storeServers(record.id), ...also(record)];

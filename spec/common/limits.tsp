@@ -401,7 +401,7 @@ enum Limit {
   /** Maximum size, as JSON, of the MCP servers that a client passes for a session. */
   @unit("bytes") mcpServersBytes: 262144,
 
-  /** Maximum number of MCP servers that are set for one session, or for one agent of a tenant. */
+  /** Maximum number of MCP servers that are set for one session, for one agent of a tenant, or for a tenant. */
   @unit("servers") mcpServers: 20,
 
   /** Time without a request or an open stream after which an `/acp` connection over HTTP is closed. */

@@ -55,6 +55,13 @@ model NewSessionMcpServers {
    * `INVALID_MESSAGE` if the agent cannot use one of them.
    */
   mcpServers?: Record<McpServerConfig>;
+
+  /**
+   * Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
+   * with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
+   */
+  @maxItems(20)
+  mcpServerNames?: McpServerName[];
 }
 
 /**

@@ -16,6 +16,9 @@ model McpServer {
    */
   source: "catalogue" | "agent" | "session";
 
+  /** True if the session has chosen this server of the tenant. Its source is then `session`. Absent otherwise. */
+  ofTenant?: boolean;
+
   /** Program of the server, without its arguments; for the source `catalogue` also without its folder. Absent if the server has a URL. */
   command?: string;
 
@@ -29,7 +32,39 @@ model McpServer {
 /** A page of MCP servers, by name. */
 model McpServerPage is Page<McpServer>;
 
-/** Data of the journal's entries about MCP servers. Their subject is `sessions/{sessionId}` or `agents/{agentType}`. */
+/** Request body for setting an MCP server of the tenant. A request with other fields fails with `INVALID_MESSAGE`. */
+model TenantMcpServerConfig {
+  ...McpServerConfig;
+
+  /**
+   * Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the
+   * header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
+   */
+  credentials?: Record<CredentialName>;
+}
+
+/** An MCP server that the tenant's sessions can choose, without the parts of its configuration that may be secret. */
+model TenantMcpServer {
+  name: McpServerName;
+  type: McpTransport;
+
+  /** Program of the server, without its arguments. Absent if the server has a URL. */
+  command?: string;
+
+  /** Scheme, host and port of the server's URL. Absent if the server is a program. */
+  origin?: string;
+
+  /** Names of the environment variables or headers whose values are stored with the server. */
+  secretNames: string[];
+
+  /** Names of credentials, by the variable or header that receives the value. */
+  credentials: Record<CredentialName>;
+}
+
+/** A page of the tenant's MCP servers, by name. */
+model TenantMcpServerPage is Page<TenantMcpServer>;
+
+/** Data of the journal's entries about MCP servers. Their subject is `sessions/{sessionId}`, `agents/{agentType}` or `mcp-servers/{name}`. */
 @journalEntries
 model McpServerEntries {
   /** An MCP server was added or replaced. */
@@ -100,7 +135,34 @@ interface AgentMcpServers {
   delete(@path agentType: AgentType, @path name: McpServerName): Deleted | Problem;
 }
 
-/** MCP servers of sessions and agents. */
+@route("/api/v1/mcp-servers")
+@tag("MCP servers")
+interface McpServers {
+  /** Lists the tenant's MCP servers. A session has only those that it names in `mcpServerNames`. */
+  @get
+  @permission(Permission.sessionRead)
+  list(...PageRequest): TenantMcpServerPage | Problem;
+
+  /**
+   * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
+   * `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
+   */
+  @put
+  @route("/{name}")
+  @permission(Permission.credentialManage)
+  @stepUp
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.STEP_UP_REQUIRED)
+  write(@path name: McpServerName, @body body: TenantMcpServerConfig): TenantMcpServer | Problem;
+
+  /** Removes an MCP server of the tenant. Sessions run without it while no server has its name. Running agents keep it until they end. */
+  @delete
+  @route("/{name}")
+  @permission(Permission.credentialManage)
+  @raises(ErrorCode.NOT_FOUND)
+  delete(@path name: McpServerName): Deleted | Problem;
+}
+
+/** MCP servers of sessions, agents and tenants. */
 @requirements("rest-v2")
 enum McpServerRules {
   /**
@@ -111,4 +173,7 @@ enum McpServerRules {
 
   /** If an MCP server does not start, the turn runs without it, and `mcp_server.failed` names the server. */
   `REST-MCP-2`,
+
+  /** A session has a server of the tenant only if it names the server, and only while the server exists. */
+  `REST-MCP-3`,
 }

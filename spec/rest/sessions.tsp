@@ -150,6 +150,10 @@ model Fork {
 
   /** Name of the new session. By default that of the original session. */
   name?: SessionName;
+
+  /** Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session. */
+  @maxItems(20)
+  mcpServerNames?: McpServerName[];
 }
 
 /** Version of a file: the one to restore or, in the response, the new one with the same content. */

@@ -5,6 +5,7 @@ import { pageByKey } from "../../core/request/paging.ts";
 import type { SessionCall } from "../session-call.ts";
 import { sessionNotFound } from "../session-not-found.ts";
 import type { McpServers, McpTarget } from "./mcp-servers.ts";
+import type { TenantMcpServers } from "./tenant-mcp-servers.ts";
 
 /** `/api/v1/sessions/{sessionId}/mcp-servers` */
 export class SessionMcpServersOperations implements rest.SessionMcpServersOperations<SessionCall> {
@@ -61,6 +62,28 @@ export class AgentMcpServersOperations implements rest.AgentMcpServersOperations
   /** Also removes a server of an agent that is no longer in the catalogue. */
   async delete({ agentType, name }: rest.AgentMcpServersDeleteInput, call: Call) {
     await this.#servers.delete(call, { agentType }, name);
+    return { status: 204 } as const;
+  }
+}
+
+/** `/api/v1/mcp-servers` */
+export class TenantMcpServersOperations implements rest.McpServersOperations<Call> {
+  readonly #servers: TenantMcpServers;
+
+  constructor(servers: TenantMcpServers) {
+    this.#servers = servers;
+  }
+
+  async list(request: rest.McpServersListInput, { membership }: Call) {
+    return { status: 200, body: pageByKey(request, await this.#servers.list(membership.tenantId), ({ name }) => name) } as const;
+  }
+
+  async write({ name, body }: rest.McpServersWriteInput, call: Call) {
+    return { status: 200, body: await this.#servers.write(call, name, body) } as const;
+  }
+
+  async delete({ name }: rest.McpServersDeleteInput, call: Call) {
+    await this.#servers.delete(call, name);
     return { status: 204 } as const;
   }
 }

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { McpServerConfig } from "../../../generated/gateway/types.ts";
+import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { type McpSummary, summaryOf } from "../../agents/mcp/mcp-config.ts";
 import type { EncryptedColumn } from "../../core/modules/module.ts";
 import type { SealedSecrets } from "../../core/security/sealed-secrets.ts";
@@ -9,14 +10,18 @@ import { journalEntry, type Origin } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 
-/** A session, or an agent of the catalogue with all of the tenant's sessions. */
-export type McpOwner = { readonly sessionId: string } | { readonly agentType: string };
+/** Owner of the servers that sessions choose by name. */
+export const TENANT = { isTenant: true } as const;
+
+/** A session, an agent of the catalogue with all of the tenant's sessions, or the tenant. */
+export type McpOwner = { readonly sessionId: string } | { readonly agentType: string } | typeof TENANT;
 
 /** An MCP server with its encrypted configuration. */
 export interface SealedServer {
   readonly id: string;
   readonly name: string;
-  readonly summary: McpSummary;
+  /** With `ofTenant`, the row of a session only refers to the tenant's server of its name. Only servers of the tenant have `credentials`. */
+  readonly summary: McpSummary & { readonly credentials?: Record<string, string> };
   readonly config: string;
 }
 
@@ -26,10 +31,10 @@ const COLUMNS: Columns<SealedServer> = { id: "id", name: "name", summary: json("
 
 /** The table `mcp_servers`. */
 export class McpServerStore {
-  readonly #storage: Pick<Storage, "query">;
+  readonly #storage: Pick<Storage, "query" | "transact">;
   readonly #secrets: SealedSecrets;
 
-  constructor(storage: Pick<Storage, "query">, secrets: SealedSecrets) {
+  constructor(storage: Pick<Storage, "query" | "transact">, secrets: SealedSecrets) {
     this.#storage = storage;
     this.#secrets = secrets;
   }
@@ -48,13 +53,28 @@ export class McpServerStore {
     return { id, name, summary: summaryOf(JSON.parse(text) as McpServerConfig), config };
   }
 
+  /** Returns the row by which a session refers to a server of the tenant, for `putServer`. */
+  async refer(tenantId: string, name: string): Promise<SealedServer> {
+    const sealed = await this.seal(tenantId, name, {});
+    return { ...sealed, summary: { type: sealed.summary.type, secretNames: [], ofTenant: true } };
+  }
+
+  /** @param rejection thrown if a condition of the statements is not met */
+  async change(tenantId: string, statements: Statement[], rejection: Error): Promise<void> {
+    try {
+      await this.#storage.transact({ kind: "registry", tenantId }, statements);
+    } catch (error) {
+      throw isConditionFailure(error) ? rejection : error;
+    }
+  }
+
   /** @throws SealedSecretError */
   async open(tenantId: string, { id, config }: SealedServer): Promise<McpServerConfig> {
     return JSON.parse(await this.#secrets.open({ tenantId, name: `${MCP_SECRETS.path}/${id}` }, config)) as McpServerConfig;
   }
 }
 
-/** Returns the names of all of a tenant's servers, with their owners: `sessions/ID` or `agents/TYPE`. */
+/** Returns the names of all of a tenant's servers, with their owners: `sessions/ID`, `agents/TYPE` or `mcp-servers`. */
 export function readServerNames(storage: Pick<Storage, "query">, tenantId: string) {
   const sql = "SELECT owner, session_id AS sessionId, group_concat(name, ', ' ORDER BY name) AS names FROM mcp_servers GROUP BY owner";
   return storage.query<{ owner: string; sessionId: string | null; names: string }>({ kind: "registry", tenantId }, sql, []);
@@ -62,25 +82,30 @@ export function readServerNames(storage: Pick<Storage, "query">, tenantId: strin
 
 /** Returns the statements that add or replace a server. They fail if the owner would have more than `mcpServers`. */
 export function putServer(origin: Origin, owner: McpOwner, { id, name, summary, config }: SealedServer): Statement[] {
-  const subject = pathOf(owner);
+  const [path, subject] = [pathOf(owner), subjectOf(owner, name)];
   const sql = `INSERT OR REPLACE INTO mcp_servers (id, owner, session_id, name, summary, config)
     SELECT ?, ?, ?, ?, ?, ? WHERE (SELECT count(*) FROM mcp_servers WHERE owner = ? AND name <> ?) < ?`;
-  const row = [id, subject, "sessionId" in owner ? owner.sessionId : null, name, JSON.stringify(summary), config];
+  const row = [id, path, "sessionId" in owner ? owner.sessionId : null, name, JSON.stringify(summary), config];
   return [
-    { sql, params: [...row, subject, name, LIMITS.mcpServers], expectChanges: 1 },
-    journalEntry(origin, { type: "mcp_server.changed", subject, data: { name }, after: { name, ...summary } }),
+    { sql, params: [...row, path, name, LIMITS.mcpServers], expectChanges: 1 },
+    journalEntry(origin, { type: "mcp_server.changed", subject, data: { name }, after: summary.ofTenant ? { name, ofTenant: true } : { name, ...summary } }),
   ];
 }
 
 /** Returns the statements that remove a server. They fail if it does not exist. */
 export function deleteServer(origin: Origin, owner: McpOwner, name: string): Statement[] {
-  const subject = pathOf(owner);
+  const subject = subjectOf(owner, name);
   return [
-    { sql: "DELETE FROM mcp_servers WHERE owner = ? AND name = ?", params: [subject, name], expectChanges: 1 },
+    { sql: "DELETE FROM mcp_servers WHERE owner = ? AND name = ?", params: [pathOf(owner), name], expectChanges: 1 },
     journalEntry(origin, { type: "mcp_server.deleted", subject, data: { name }, before: { name }, after: null }),
   ];
 }
 
+function subjectOf(owner: McpOwner, name: string): string {
+  return "isTenant" in owner ? `${pathOf(owner)}/${name}` : pathOf(owner);
+}
+
 function pathOf(owner: McpOwner): string {
+  if ("isTenant" in owner) return "mcp-servers";
   return "sessionId" in owner ? `sessions/${owner.sessionId}` : `agents/${owner.agentType}`;
 }

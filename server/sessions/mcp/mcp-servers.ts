@@ -1,9 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { basename } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { McpServer, McpServerConfig } from "../../../generated/gateway/types.ts";
+import type { McpServer, McpServerConfig, NewSession } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
-import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { checkMcpUrls } from "../../agents/mcp/mcp-addresses.ts";
 import { type McpProblem, problemsOfServer, problemsOfServers, summaryOf, toAcpServer, transportOf } from "../../agents/mcp/mcp-config.ts";
@@ -15,13 +14,13 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { checkServerFields } from "../../core/request/known-fields.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
 import type { Statement } from "../../core/storage/requests.ts";
-import type { Storage } from "../../core/storage/storage.ts";
 import type { ProvisionSource } from "../agent/provisions.ts";
-import { deleteServer, type McpOwner, type McpServerStore, putServer, type SealedServer } from "./mcp-server-store.ts";
+import { deleteServer, type McpOwner, type McpServerStore, putServer, type SealedServer, TENANT } from "./mcp-server-store.ts";
+import type { TenantMcpServers } from "./tenant-mcp-servers.ts";
 
 export interface McpServersOptions {
-  readonly storage: Pick<Storage, "transact">;
   readonly store: McpServerStore;
+  readonly ofTenant: Pick<TenantMcpServers, "open">;
   readonly catalogue: Pick<AgentCatalogue, "mcpServers" | "mcpRejection">;
   /** Private addresses and ranges in which servers may be. */
   readonly networks: readonly string[];
@@ -41,8 +40,8 @@ type StoreServers = (sessionId: string) => Statement[];
 /** A server that an agent receives. */
 interface FoundServer {
   readonly view: McpServer;
-  /** @throws AgentError if it cannot be decrypted */
-  readonly config: () => Promise<McpServerConfig>;
+  /** Returns its configuration, and the values of its credentials. @throws AgentError if it cannot be decrypted or used */
+  readonly open: () => Promise<{ readonly config: McpServerConfig; readonly secrets?: readonly string[] }>;
 }
 
 /** Checks, stores and lists the MCP servers of agents and sessions, and provides them to agents that start. */
@@ -56,8 +55,9 @@ export class McpServers {
   readonly provide: ProvisionSource = async ({ tenantId, session: { id: sessionId, agentType }, isTerminal }) => {
     if (isTerminal) return {};
     const found = await this.#find(tenantId, { agentType, sessionId });
-    const mcpServers = await Promise.all(found.map(async ({ view, config }) => toAcpServer(view.name, await config())));
-    return { mcpServers, secrets: mcpServers.flatMap(secretsOf) };
+    const opened = await Promise.all(found.map(async ({ view, open }) => ({ name: view.name, ...(await open()) })));
+    const mcpServers = opened.map(({ name, config }) => toAcpServer(name, config));
+    return { mcpServers, secrets: [...mcpServers.flatMap(secretsOf), ...opened.flatMap(({ secrets = [] }) => secrets)] };
   };
 
   /** Lists the servers that an agent receives. */
@@ -71,7 +71,7 @@ export class McpServers {
     await this.#check(caller, target.agentType, "", problemsOfServer(config), [["", config]]);
     const server = await this.#options.store.seal(tenantId, name, config);
     const message = `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`;
-    await this.#change(tenantId, putServer(caller.origin, ownerOf(target), server), new GatewayError("INVALID_MESSAGE", message));
+    await this.#options.store.change(tenantId, putServer(caller.origin, ownerOf(target), server), new GatewayError("INVALID_MESSAGE", message));
     return { name, source: target.sessionId === undefined ? "agent" : "session", ...server.summary };
   }
 
@@ -81,22 +81,24 @@ export class McpServers {
       target.sessionId === undefined
         ? "The tenant has set no such MCP server for the agent. Only the operator can remove a server of the agents file."
         : "The session has no such MCP server of its own. A server of the agent can only be removed from the agent.";
-    return this.#change(membership.tenantId, deleteServer(origin, ownerOf(target), name), new GatewayError("NOT_FOUND", message));
+    return this.#options.store.change(membership.tenantId, deleteServer(origin, ownerOf(target), name), new GatewayError("NOT_FOUND", message));
   }
 
-  /** Checks and encrypts the field `mcpServers` of a new session. @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
-  async forNewSession(caller: Caller, agentType: string, servers: Readonly<Record<string, McpServerConfig>> = {}): Promise<StoreServers> {
+  /** Checks and encrypts the servers of a new session. @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
+  async forNewSession(caller: Caller, agentType: string, { mcpServers: servers = {}, mcpServerNames = [] }: Pick<NewSession, "mcpServers" | "mcpServerNames">): Promise<StoreServers> {
     const entries = Object.entries(servers);
-    if (entries.length === 0) return () => [];
+    const chosen = await this.#choose(caller, agentType, mcpServerNames, Object.keys(servers));
+    if (entries.length === 0) return storing(caller, chosen);
     if (entries.length > LIMITS.mcpServers) throw invalidField("/mcpServers", `must not have more than ${LIMITS.mcpServers} servers`);
     const byPath = entries.map(([name, config]) => [`/${name}`, config] as const);
     await this.#check(caller, agentType, "/mcpServers", problemsOfServers(servers), byPath);
     const { tenantId } = caller.membership;
-    return storing(caller, await Promise.all(entries.map(([name, config]) => this.#options.store.seal(tenantId, name, config))));
+    const own = await Promise.all(entries.map(([name, config]) => this.#options.store.seal(tenantId, name, config)));
+    return storing(caller, [...own, ...chosen]);
   }
 
-  /** Copies the servers of a session for its fork. */
-  async forFork(caller: Caller, sessionId: string): Promise<StoreServers> {
+  /** Copies the servers of a session for its fork. @param names replace the servers of the tenant that the session has chosen */
+  async forFork(caller: Caller, { agentType, sessionId }: Required<McpTarget>, names?: readonly string[]): Promise<StoreServers> {
     const { store } = this.#options;
     const { tenantId } = caller.membership;
     const copy = (server: SealedServer) =>
@@ -105,7 +107,13 @@ export class McpServers {
         // A server that cannot be decrypted stays so in the fork, whose agent reports it.
         (error: unknown) => (error instanceof SealedSecretError ? { ...server, id: randomUUID() } : Promise.reject(error)),
       );
-    return storing(caller, await Promise.all((await store.list(tenantId, { sessionId })).map(copy)));
+    const servers = await store.list(tenantId, { sessionId });
+    const own = servers.filter(({ summary }) => !summary.ofTenant);
+    const chosen =
+      names === undefined
+        ? await Promise.all(servers.filter(({ summary }) => summary.ofTenant).map(({ name }) => store.refer(tenantId, name)))
+        : await this.#choose(caller, agentType, names, own.map(({ name }) => name));
+    return storing(caller, [...(await Promise.all(own.map(copy))), ...chosen]);
   }
 
   /** @param at path in the request, below which the paths of the problems and servers are */
@@ -134,33 +142,63 @@ export class McpServers {
     );
   }
 
-  /** @param rejection thrown if a condition of the statements is not met */
-  async #change(tenantId: string, statements: Statement[], rejection: GatewayError): Promise<void> {
-    try {
-      await this.#options.storage.transact({ kind: "registry", tenantId }, statements);
-    } catch (error) {
-      throw isConditionFailure(error) ? rejection : error;
+  /** Checks the field `mcpServerNames`, and returns the rows that refer to these servers. @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
+  async #choose({ membership }: Caller, agentType: string, names: readonly string[], others: readonly string[]): Promise<SealedServer[]> {
+    if (names.length === 0) return [];
+    const { store, catalogue } = this.#options;
+    const { tenantId } = membership;
+    requirePermission(membership, "session:write", "Only those who may run turns can set MCP servers. ");
+    const unique = new Set(names);
+    if (unique.size + others.length > LIMITS.mcpServers) {
+      throw invalidField("/mcpServerNames", `must not give the session more than ${LIMITS.mcpServers} servers`);
     }
+    const servers = await store.list(tenantId, TENANT);
+    for (const [index, name] of names.entries()) {
+      const server = servers.find((one) => one.name === name);
+      const own = others.includes(name) ? "the session has its own server of that name" : null;
+      const rejection = server === undefined ? "the tenant has no such server" : (own ?? catalogue.mcpRejection(agentType, server.summary.type));
+      if (rejection === null) continue;
+      throw invalidField(`/mcpServerNames/${index}`, `cannot be used: ${rejection}`, `The MCP server ${name} cannot be used: ${rejection}.`);
+    }
+    return Promise.all([...unique].map((name) => store.refer(tenantId, name)));
   }
 
   /** Returns the servers of the agents file, the agent and the session. Later ones replace earlier ones of the same name. */
   async #find(tenantId: string, { agentType, sessionId }: McpTarget): Promise<FoundServer[]> {
     const { store, catalogue } = this.#options;
-    const stored = async (source: McpServer["source"], owner: McpOwner) =>
-      (await store.list(tenantId, owner)).map(
-        (server): FoundServer => ({
-          view: { name: server.name, source, ...server.summary },
-          config: () => store.open(tenantId, server).catch((error: unknown) => unreadable(server.name, error)),
-        }),
-      );
+    const stored = async (source: McpServer["source"], owner: McpOwner) => {
+      const servers = await store.list(tenantId, owner);
+      const ofTenant = servers.some(({ summary }) => summary.ofTenant) ? await store.list(tenantId, TENANT) : [];
+      return servers.flatMap((server): FoundServer[] => {
+        const { name, summary } = server;
+        if (summary.ofTenant) return ofTenant.filter((one) => one.name === name).map((one) => this.#chosen(tenantId, agentType, one));
+        const open = async () => ({ config: await store.open(tenantId, server).catch((error: unknown) => unreadable(name, error)) });
+        return [{ view: { name, source, ...summary }, open }];
+      });
+    };
     const configured = Object.entries(catalogue.mcpServers(agentType)).map(
       ([name, config]): FoundServer => ({
         view: { name, source: "catalogue", ...summaryOf(withoutFolder(config)) },
-        config: async () => config,
+        open: async () => ({ config }),
       }),
     );
     const levels = await Promise.all([stored("agent", { agentType }), sessionId === undefined ? [] : stored("session", { sessionId })]);
     return [...new Map([...configured, ...levels.flat()].map((server) => [server.view.name, server])).values()];
+  }
+
+  /** Describes a server of the tenant for a session that has chosen it. */
+  #chosen(tenantId: string, agentType: string, server: SealedServer): FoundServer {
+    const { name } = server;
+    const { credentials = {}, ...summary } = server.summary;
+    return {
+      view: { name, source: "session", ...summary, ofTenant: true, secretNames: [...summary.secretNames, ...Object.keys(credentials)] },
+      open: async () => {
+        // The server may have been replaced since the session chose it.
+        const rejection = this.#options.catalogue.mcpRejection(agentType, summary.type);
+        if (rejection === null) return this.#options.ofTenant.open(tenantId, server).catch((error: unknown) => unreadable(name, error));
+        throw new AgentError({ code: "AGENT_UNAVAILABLE", message: `The MCP server ${name} cannot be used: ${rejection}.` }, { isSafe: true });
+      },
+    };
   }
 }
 

@@ -8,6 +8,8 @@ import type {
   Agent,
   AgentCheck,
   AgentPage,
+  AgentProgram,
+  AgentProgramPage,
   AgentSettings,
   AgentSettingsPatch,
   AgentSignIn,
@@ -123,6 +125,8 @@ import type {
   McpServerName,
   McpServerPage,
   MessagePage,
+  ModelList,
+  ModelListRequest,
   NewAnswer,
   NewApiKey,
   NewAutomation,
@@ -236,6 +240,9 @@ import type {
   TakeoverPage,
   Tenant,
   TenantId,
+  TenantMcpServer,
+  TenantMcpServerConfig,
+  TenantMcpServerPage,
   TenantPage,
   TenantPatch,
   TenantPurge,
@@ -933,6 +940,17 @@ export interface AgentSignInsCancelParams {
   readonly signInId: Uuid;
 }
 
+export interface AgentProgramsListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface ModelListsCreateParams {
+  readonly body: ModelListRequest;
+}
+
 export interface SessionMcpServersListParams {
   readonly sessionId: SessionId;
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
@@ -968,6 +986,22 @@ export interface AgentMcpServersWriteParams {
 
 export interface AgentMcpServersDeleteParams {
   readonly agentType: AgentType;
+  readonly name: McpServerName;
+}
+
+export interface McpServersListParams {
+  /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
+  readonly limit?: number;
+  /** The `nextCursor` of the previous page. Omit it to get the first page. */
+  readonly cursor?: Cursor;
+}
+
+export interface McpServersWriteParams {
+  readonly name: McpServerName;
+  readonly body: TenantMcpServerConfig;
+}
+
+export interface McpServersDeleteParams {
   readonly name: McpServerName;
 }
 
@@ -3088,6 +3122,41 @@ export class AgentSignInsRest {
   }
 }
 
+export class AgentProgramsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the agent programs that are tested with the gateway.
+   *
+   * Requires `credential:manage`. `GET /api/v1/agent-programs`.
+   */
+  list(input: AgentProgramsListParams = {}, options?: RequestOptions): RestPages<AgentProgramPage, AgentProgram> {
+    return this.#rest.pages<AgentProgramPage, AgentProgram>({"method":"GET","path":"/api/v1/agent-programs","body":"json","query":["limit","cursor"]}, input, options);
+  }
+}
+
+export class ModelListsRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Asks a provider for its language models. Stores nothing, and takes up to 15 seconds. Fails with `INVALID_MESSAGE` for the field
+   * `apiKey` or `credential` if the provider rejects the key, and for the field `url` if it returns no list.
+   *
+   * Requires `credential:manage`. `POST /api/v1/model-lists`.
+   */
+  create(input: ModelListsCreateParams, options?: RequestOptions): Promise<Answer<ModelList>> {
+    return this.#rest.request<ModelList>({"method":"POST","path":"/api/v1/model-lists","body":"json"}, input, options);
+  }
+}
+
 export class SessionMcpServersRest {
   readonly #rest: RestCaller;
 
@@ -3157,6 +3226,42 @@ export class AgentMcpServersRest {
    */
   delete(input: AgentMcpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
     return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}/mcp-servers/{name}","body":"none","statuses":[204]}, input, options);
+  }
+}
+
+export class McpServersRest {
+  readonly #rest: RestCaller;
+
+  constructor(rest: RestCaller) {
+    this.#rest = rest;
+  }
+
+  /**
+   * Lists the tenant's MCP servers. A session has only those that it names in `mcpServerNames`.
+   *
+   * Requires `session:read`. `GET /api/v1/mcp-servers`.
+   */
+  list(input: McpServersListParams = {}, options?: RequestOptions): RestPages<TenantMcpServerPage, TenantMcpServer> {
+    return this.#rest.pages<TenantMcpServerPage, TenantMcpServer>({"method":"GET","path":"/api/v1/mcp-servers","body":"json","query":["limit","cursor"]}, input, options);
+  }
+
+  /**
+   * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
+   * `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
+   *
+   * Requires `credential:manage`. `PUT /api/v1/mcp-servers/{name}`.
+   */
+  write(input: McpServersWriteParams, options?: RequestOptions): Promise<Answer<TenantMcpServer>> {
+    return this.#rest.request<TenantMcpServer>({"method":"PUT","path":"/api/v1/mcp-servers/{name}","body":"json"}, input, options);
+  }
+
+  /**
+   * Removes an MCP server of the tenant. Sessions run without it while no server has its name. Running agents keep it until they end.
+   *
+   * Requires `credential:manage`. `DELETE /api/v1/mcp-servers/{name}`.
+   */
+  delete(input: McpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/mcp-servers/{name}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -4971,8 +5076,11 @@ export class RestResources {
   readonly uploads: UploadsRest;
   readonly agents: AgentsRest;
   readonly agentSignIns: AgentSignInsRest;
+  readonly agentPrograms: AgentProgramsRest;
+  readonly modelLists: ModelListsRest;
   readonly sessionMcpServers: SessionMcpServersRest;
   readonly agentMcpServers: AgentMcpServersRest;
+  readonly mcpServers: McpServersRest;
   readonly me: MeRest;
   readonly users: UsersRest;
   readonly notifications: NotificationsRest;
@@ -5027,8 +5135,11 @@ export class RestResources {
     this.uploads = new UploadsRest(rest);
     this.agents = new AgentsRest(rest);
     this.agentSignIns = new AgentSignInsRest(rest);
+    this.agentPrograms = new AgentProgramsRest(rest);
+    this.modelLists = new ModelListsRest(rest);
     this.sessionMcpServers = new SessionMcpServersRest(rest);
     this.agentMcpServers = new AgentMcpServersRest(rest);
+    this.mcpServers = new McpServersRest(rest);
     this.me = new MeRest(rest);
     this.users = new UsersRest(rest);
     this.notifications = new NotificationsRest(rest);

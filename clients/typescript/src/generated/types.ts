@@ -245,6 +245,28 @@ export interface AgentPricing {
   unreported?: Decimal;
 }
 
+/** An agent program that is tested with the gateway. */
+export interface AgentProgram {
+  /** Identifies the program, for example `claude-code`. */
+  id: string;
+  /** Display name. */
+  name: string;
+  /** Tested version of the package that the gateway downloads if the machine has no command for the Agent Client Protocol. */
+  version: string;
+  /** Names of the keys that the program can use, the usual one first. One of them is enough. */
+  credentials: CredentialName[];
+  /** True if the program, or the one for which it is an adapter, is in the `PATH` of the gateway. */
+  installed: boolean;
+}
+
+/** A page of agent programs: installed ones first, then by ID. */
+export interface AgentProgramPage {
+  /** Items of this page. */
+  items: AgentProgram[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
+
 /**
  * The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.
  * Sent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.
@@ -1356,6 +1378,11 @@ export interface CreateSession {
    * `INVALID_MESSAGE` if the agent cannot use one of them.
    */
   mcpServers?: Record<string, McpServerConfig>;
+  /**
+   * Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
+   * with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
+   */
+  mcpServerNames?: McpServerName[];
 }
 
 /** A key, token or password for agents and integrations. Its value can be replaced, but never read. */
@@ -2010,6 +2037,8 @@ export interface Fork {
   seq?: number;
   /** Name of the new session. By default that of the original session. */
   name?: SessionName;
+  /** Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session. */
+  mcpServerNames?: McpServerName[];
 }
 
 /** Something that a gateway owns. A session that nobody has used for a minute has no owner. */
@@ -3328,6 +3357,16 @@ export interface ListSessions {
   cursor?: Cursor;
 }
 
+/** A language model that a provider offers. */
+export interface ListedModel {
+  /** Name of the model, as the endpoint knows it. */
+  model: string;
+  /** Display name. */
+  title: string;
+  /** Maximum number of tokens that the model can process in one request. Absent if the provider does not list it. */
+  contextTokens?: Count;
+}
+
 /**
  * Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.
  * Only an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).
@@ -3365,6 +3404,8 @@ export interface McpServer {
    * one session. A server replaces one of the same name from an earlier level.
    */
   source: "catalogue" | "agent" | "session";
+  /** True if the session has chosen this server of the tenant. Its source is then `session`. Absent otherwise. */
+  ofTenant?: boolean;
   /** Program of the server, without its arguments; for the source `catalogue` also without its folder. Absent if the server has a URL. */
   command?: string;
   /** Scheme, host and port of the server's URL. Absent if the server is a program. */
@@ -3501,6 +3542,26 @@ export interface MessagePage {
   items: HistoryMessage[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
+}
+
+/** The language models of a provider. */
+export interface ModelList {
+  /** Up to 1,000 models, the newest first if the provider lists dates. Omits models that are known not to answer prompts. */
+  items: ListedModel[];
+  /** True if the provider has further models. */
+  truncated: boolean;
+}
+
+/** Request body for listing the models of a provider. */
+export interface ModelListRequest {
+  /** Provider or protocol of the endpoint, as in the agent's entry. An Ensemble gateway has no list. */
+  api: "openai" | "openai-responses" | "anthropic" | "gemini" | "azure" | "openrouter" | "ollama" | "llama.cpp";
+  /** Base URL of the endpoint, as in the agent's entry. Its host must be public, or in a network of `INTEGRATION_NETWORKS`. */
+  url?: string;
+  /** Value of the provider's key. It is not stored. Without this field and `credential`, no key is sent. */
+  apiKey?: string;
+  /** Name of the tenant's credential that has the key. Excludes `apiKey`. */
+  credential?: CredentialName;
 }
 
 /** A wait for a model whose endpoint accepts no requests at present. It ends at `retryAt`, or earlier if the turn ends. */
@@ -3840,6 +3901,11 @@ export interface NewSession {
    * `INVALID_MESSAGE` if the agent cannot use one of them.
    */
   mcpServers?: Record<string, McpServerConfig>;
+  /**
+   * Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
+   * with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
+   */
+  mcpServerNames?: McpServerName[];
 }
 
 /** Request body for starting a process. */
@@ -6182,6 +6248,49 @@ export interface Tenant {
  * characters fails with `AUTH_FAILED`.
  */
 export type TenantId = string;
+
+/** An MCP server that the tenant's sessions can choose, without the parts of its configuration that may be secret. */
+export interface TenantMcpServer {
+  name: McpServerName;
+  type: McpTransport;
+  /** Program of the server, without its arguments. Absent if the server has a URL. */
+  command?: string;
+  /** Scheme, host and port of the server's URL. Absent if the server is a program. */
+  origin?: string;
+  /** Names of the environment variables or headers whose values are stored with the server. */
+  secretNames: string[];
+  /** Names of credentials, by the variable or header that receives the value. */
+  credentials: Record<string, CredentialName>;
+}
+
+/** Request body for setting an MCP server of the tenant. A request with other fields fails with `INVALID_MESSAGE`. */
+export interface TenantMcpServerConfig {
+  /** Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`. */
+  command?: string;
+  /** Command-line arguments. Only with `command`. */
+  args?: McpServerValue[];
+  /** Environment variables of the program, by name. Only with `command`. */
+  env?: Record<string, McpServerValue>;
+  /** HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`. */
+  url?: string;
+  /** HTTP headers of each request, by name. Only with `url`. */
+  headers?: Record<string, McpServerValue>;
+  /** Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`. */
+  type?: McpTransport;
+  /**
+   * Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the
+   * header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
+   */
+  credentials?: Record<string, CredentialName>;
+}
+
+/** A page of the tenant's MCP servers, by name. */
+export interface TenantMcpServerPage {
+  /** Items of this page. */
+  items: TenantMcpServer[];
+  /** Pass it as `cursor` to get the next page. Null on the last page. */
+  nextCursor: Cursor | null;
+}
 
 /** Display name of a tenant. It has no control characters, and no white space at its ends. */
 export type TenantName = string;

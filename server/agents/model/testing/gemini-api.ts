@@ -1,3 +1,4 @@
+import { modelPage } from "./model-pages.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
 import { MOCK_KEY, type MockApi, type MockRequest, rejection } from "./provider-mock.ts";
 
@@ -22,7 +23,8 @@ interface Content {
 /** Gemini's `streamGenerateContent`, with the rules of Gemini 3. */
 export const geminiApi: MockApi = {
   intercept({ path, headers, body }) {
-    if (!/^\/v1beta\/models\/gemini-[\w.-]+:streamGenerateContent\?alt=sse$/.test(path)) return rejection(404, "The model is not found.");
+    if (body === null && headers["x-goog-api-key"] === MOCK_KEY) return modelPage("gemini", path);
+    if (body !== null && !/^\/v1beta\/models\/gemini-[\w.-]+:streamGenerateContent\?alt=sse$/.test(path)) return rejection(404, "The model is not found.");
     if (headers["x-goog-api-key"] !== MOCK_KEY) return rejection(400, "API key not valid. Please pass a valid API key.");
     const contents: Content[] = body.contents;
     const problem = settingProblem(body) ?? contents.map((_, at) => contentProblem(contents, at)).find(Boolean);

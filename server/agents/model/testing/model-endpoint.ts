@@ -3,6 +3,7 @@ import { createServer, type IncomingMessage, type RequestListener, type ServerRe
 import type { AddressInfo } from "node:net";
 import type { EnsembleAgent } from "../../../../generated/gateway/types.ts";
 import { anthropicViolation, chatViolation, type MessagesBody, signatureOf } from "./message-rules.ts";
+import { modelPage } from "./model-pages.ts";
 
 export type Api = Extract<EnsembleAgent["api"], "openai" | "anthropic" | "ensemble">;
 
@@ -65,6 +66,7 @@ export async function startModelEndpoint(
   const requests: ReceivedRequest[] = [];
   const server = createServer(async (request, response) => {
     if (ownApi !== undefined && request.url?.startsWith("/api/")) return ownApi(request, response);
+    if (request.method === "GET") return sendModels(api, request, response);
     const chunks: Buffer[] = [];
     for await (const chunk of request) chunks.push(chunk as Buffer);
     const closed = new Promise<void>((resolve) => response.on("close", () => response.writableFinished || resolve()));
@@ -87,6 +89,12 @@ export async function startModelEndpoint(
       await once(server, "close");
     },
   };
+}
+
+/** Answers `GET /v1/models`, for any key. */
+function sendModels(api: Api, request: IncomingMessage, response: ServerResponse): void {
+  const { status, body } = modelPage(api === "anthropic" ? api : "openai", request.url ?? "");
+  response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
 }
 
 async function send(response: ServerResponse, wire: Wire, reply: Reply, request: ReceivedRequest): Promise<void> {

@@ -1,3 +1,4 @@
+import { modelPage } from "./model-pages.ts";
 import { MOCK_KEY, type MockAnswer, type MockApi, type MockRequest, type MockResponse, rejection } from "./provider-mock.ts";
 
 /** Reasoning efforts by model. Empty for a model that does not reason. */
@@ -23,7 +24,8 @@ const encrypted = (id: string | undefined) => `encrypted:${id}`;
 /** OpenAI's Responses API. */
 export const openaiApi: MockApi = {
   intercept({ path, headers, body }) {
-    if (path !== "/v1/responses") return rejection(404, `Invalid URL (POST ${path})`);
+    if (body === null && headers.authorization === `Bearer ${MOCK_KEY}`) return modelPage("openai", path);
+    if (body !== null && path !== "/v1/responses") return rejection(404, `Invalid URL (POST ${path})`);
     if (headers.authorization !== `Bearer ${MOCK_KEY}`) return rejection(401, "Incorrect API key provided.");
     return Object.hasOwn(EFFORTS, body.model) ? invalid(body, body.model) : rejection(404, `The model '${body.model}' does not exist.`);
   },
@@ -38,7 +40,8 @@ export const openaiApi: MockApi = {
 export function azureApi(deployments: Readonly<Record<string, string>>): MockApi {
   return {
     intercept({ path, headers, body }) {
-      if (!/^\/openai\/v1\/responses(\?api-version=(v1|preview))?$/.test(path)) return rejection(404, "Resource not found");
+      if (body === null && headers["api-key"] === MOCK_KEY) return modelPage("openai", path.replace(/^\/openai/, ""));
+      if (body !== null && !/^\/openai\/v1\/responses(\?api-version=(v1|preview))?$/.test(path)) return rejection(404, "Resource not found");
       if (headers["api-key"] !== MOCK_KEY) return rejection(401, "Access denied due to invalid subscription key.");
       const model = deployments[body.model];
       return model === undefined ? rejection(404, "The API deployment for this resource does not exist.") : invalid(body, model);

@@ -36,6 +36,7 @@ from .types import (
     History,
     Iteration,
     McpServerConfig,
+    McpServerName,
     MemberList,
     OptionId,
     OptionValue,
@@ -151,6 +152,7 @@ class GatewayMethods(ABC):
         settings: Optional[SettingValues] = None,
         metadata: Optional[Mapping[str, Any]] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
+        mcp_server_names: Optional[Sequence[McpServerName]] = None,
     ) -> SessionCreated:
         """Creates a session. The agent is not started yet; the first turn starts it.
 
@@ -172,6 +174,8 @@ class GatewayMethods(ABC):
         - metadata: Custom data of the client. The gateway only stores it.
         - mcp_servers: MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
           `INVALID_MESSAGE` if the agent cannot use one of them.
+        - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
+          with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
         """
         reply: SessionCreated = await self.request(
             "create_session",
@@ -186,6 +190,7 @@ class GatewayMethods(ABC):
                     "settings": settings,
                     "metadata": metadata,
                     "mcpServers": mcp_servers,
+                    "mcpServerNames": mcp_server_names,
                 },
                 {
                     "repository": repository,

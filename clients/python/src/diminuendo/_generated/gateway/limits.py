@@ -390,7 +390,7 @@ MCP_SERVERS_BYTES: Final = 262144
 """Maximum size, as JSON, of the MCP servers that a client passes for a session. In bytes."""
 
 MCP_SERVERS: Final = 20
-"""Maximum number of MCP servers that are set for one session, or for one agent of a tenant. In servers."""
+"""Maximum number of MCP servers that are set for one session, for one agent of a tenant, or for a tenant. In servers."""
 
 ACP_HTTP_IDLE: Final = 60000
 """Time without a request or an open stream after which an `/acp` connection over HTTP is closed. In ms."""

@@ -33,6 +33,8 @@ from .types import (
     Agent,
     AgentCheck,
     AgentPage,
+    AgentProgram,
+    AgentProgramPage,
     AgentSettings,
     AgentSignIn,
     AgentType,
@@ -164,6 +166,7 @@ from .types import (
     McpServerValue,
     McpTransport,
     MessagePage,
+    ModelList,
     NotificationChannel,
     NotificationChannels,
     NotificationSettings,
@@ -263,6 +266,8 @@ from .types import (
     TakeoverPage,
     Tenant,
     TenantId,
+    TenantMcpServer,
+    TenantMcpServerPage,
     TenantName,
     TenantNote,
     TenantPage,
@@ -689,6 +694,7 @@ class SessionsOperations:
         settings: Optional[SettingValues] = None,
         metadata: Optional[Mapping[str, Any]] = None,
         mcp_servers: Optional[Mapping[str, McpServerConfig]] = None,
+        mcp_server_names: Optional[Sequence[McpServerName]] = None,
     ) -> Versioned[Session]:
         """Creates a session. Its agent starts with the first turn. Fails with `AGENT_NOT_FOUND` if the agent type is unknown.
 
@@ -712,6 +718,8 @@ class SessionsOperations:
         - metadata: Custom data of the client. The gateway only stores it.
         - mcp_servers: MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
           `INVALID_MESSAGE` if the agent cannot use one of them.
+        - mcp_server_names: Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
+          with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
         """
         request = Request(
             "POST",
@@ -735,6 +743,7 @@ class SessionsOperations:
                     "settings": settings,
                     "metadata": metadata,
                     "mcpServers": mcp_servers,
+                    "mcpServerNames": mcp_server_names,
                 },
                 {
                     "repository": repository,
@@ -1391,6 +1400,7 @@ class SessionsOperations:
         idempotency_key: Optional[str] = None,
         seq: Optional[int] = None,
         name: Optional[SessionName] = None,
+        mcp_server_names: Optional[Sequence[McpServerName]] = None,
     ) -> Versioned[Session]:
         """Forks a session. The new session starts with the log and the workspace files as of an event, and has its own `epoch`. A repository gets HEAD, branch, index and files of the newest checkpoint up to that event.
 
@@ -1403,6 +1413,7 @@ class SessionsOperations:
           different request, or if the first request is still being processed.
         - seq: Sequence number of the last event to copy. By default, the whole log is copied.
         - name: Name of the new session. By default that of the original session.
+        - mcp_server_names: Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session.
         """
         request = Request(
             "POST",
@@ -1423,6 +1434,7 @@ class SessionsOperations:
                 {
                     "seq": seq,
                     "name": name,
+                    "mcpServerNames": mcp_server_names,
                 },
             ),
         )
@@ -3579,6 +3591,102 @@ class AgentSignInsOperations:
         return body
 
 
+class AgentProgramsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> AgentProgramPage:
+        """Lists the agent programs that are tested with the gateway.
+
+        `GET /api/v1/agent-programs`. Requires `credential:manage`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-programs",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: AgentProgramPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[AgentProgram]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/agent-programs",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+
+class ModelListsOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def create(
+        self,
+        *,
+        api: Literal["openai", "openai-responses", "anthropic", "gemini", "azure", "openrouter", "ollama", "llama.cpp"],
+        url: Optional[str] = None,
+        api_key: Optional[str] = None,
+        credential: Optional[CredentialName] = None,
+    ) -> ModelList:
+        """Asks a provider for its language models. Stores nothing, and takes up to 15 seconds. Fails with `INVALID_MESSAGE` for the field
+        `apiKey` or `credential` if the provider rejects the key, and for the field `url` if it returns no list.
+
+        `POST /api/v1/model-lists`. Requires `credential:manage`.
+
+        Arguments:
+
+        - api: Provider or protocol of the endpoint, as in the agent's entry. An Ensemble gateway has no list.
+        - url: Base URL of the endpoint, as in the agent's entry. Its host must be public, or in a network of `INTEGRATION_NETWORKS`.
+        - api_key: Value of the provider's key. It is not stored. Without this field and `credential`, no key is sent.
+        - credential: Name of the tenant's credential that has the key. Excludes `apiKey`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/model-lists",
+            body=gathered(
+                {
+                    "api": api,
+                },
+                {
+                    "url": url,
+                    "apiKey": api_key,
+                    "credential": credential,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: ModelList = answer.body
+        return body
+
+
 class SessionMcpServersOperations:
     def __init__(self, requester: StreamingRequester) -> None:
         self._requester = requester
@@ -3834,6 +3942,129 @@ class AgentMcpServersOperations:
             "/api/v1/agents/{agentType}/mcp-servers/{name}",
             path_parameters={
                 "agentType": agent_type,
+                "name": name,
+            },
+            statuses=[204],
+        )
+        await self._requester.request(request)
+
+
+class McpServersOperations:
+    def __init__(self, requester: StreamingRequester) -> None:
+        self._requester = requester
+
+    async def list(
+        self,
+        *,
+        limit: Optional[int] = None,
+        cursor: Optional[Cursor] = None,
+    ) -> TenantMcpServerPage:
+        """Lists the tenant's MCP servers. A session has only those that it names in `mcpServerNames`.
+
+        `GET /api/v1/mcp-servers`. Requires `session:read`.
+
+        Arguments:
+
+        - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
+        - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/mcp-servers",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                    "cursor": cursor,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: TenantMcpServerPage = answer.body
+        return body
+
+    def list_all(
+        self,
+        *,
+        limit: Optional[int] = None,
+    ) -> AsyncIterator[TenantMcpServer]:
+        """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
+        request = Request(
+            "GET",
+            "/api/v1/mcp-servers",
+            query=gathered(
+                {},
+                {
+                    "limit": limit,
+                },
+            ),
+        )
+        return pages(self._requester, request)
+
+    async def write(
+        self,
+        *,
+        name: McpServerName,
+        command: Optional[str] = None,
+        args: Optional[Sequence[McpServerValue]] = None,
+        env: Optional[Mapping[str, McpServerValue]] = None,
+        url: Optional[str] = None,
+        headers: Optional[Mapping[str, McpServerValue]] = None,
+        type: Optional[McpTransport] = None,
+        credentials: Optional[Mapping[str, CredentialName]] = None,
+    ) -> TenantMcpServer:
+        """Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
+        `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
+
+        `PUT /api/v1/mcp-servers/{name}`. Requires `credential:manage`.
+
+        Arguments:
+
+        - command: Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.
+        - args: Command-line arguments. Only with `command`.
+        - env: Environment variables of the program, by name. Only with `command`.
+        - url: HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`.
+        - headers: HTTP headers of each request, by name. Only with `url`.
+        - type: Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`.
+        - credentials: Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the
+          header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/mcp-servers/{name}",
+            path_parameters={
+                "name": name,
+            },
+            body=gathered(
+                {},
+                {
+                    "command": command,
+                    "args": args,
+                    "env": env,
+                    "url": url,
+                    "headers": headers,
+                    "type": type,
+                    "credentials": credentials,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        body: TenantMcpServer = answer.body
+        return body
+
+    async def delete(
+        self,
+        *,
+        name: McpServerName,
+    ) -> None:
+        """Removes an MCP server of the tenant. Sessions run without it while no server has its name. Running agents keep it until they end.
+
+        `DELETE /api/v1/mcp-servers/{name}`. Requires `credential:manage`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/mcp-servers/{name}",
+            path_parameters={
                 "name": name,
             },
             statuses=[204],
@@ -10155,8 +10386,11 @@ class GatewayOperations:
         self.uploads = UploadsOperations(requester)
         self.agents = AgentsOperations(requester)
         self.agent_sign_ins = AgentSignInsOperations(requester)
+        self.agent_programs = AgentProgramsOperations(requester)
+        self.model_lists = ModelListsOperations(requester)
         self.session_mcp_servers = SessionMcpServersOperations(requester)
         self.agent_mcp_servers = AgentMcpServersOperations(requester)
+        self.mcp_servers = McpServersOperations(requester)
         self.me = MeOperations(requester)
         self.users = UsersOperations(requester)
         self.notifications = NotificationsOperations(requester)

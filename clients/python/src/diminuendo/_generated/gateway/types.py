@@ -920,6 +920,34 @@ class AgentPage(TypedDict):
     """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
+CredentialName: TypeAlias = str
+"""Name of a credential, and of the environment variable by which agents receive it."""
+
+
+class AgentProgram(TypedDict):
+    """An agent program that is tested with the gateway."""
+
+    id: str
+    """Identifies the program, for example `claude-code`."""
+    name: str
+    """Display name."""
+    version: str
+    """Tested version of the package that the gateway downloads if the machine has no command for the Agent Client Protocol."""
+    credentials: list[CredentialName]
+    """Names of the keys that the program can use, the usual one first. One of them is enough."""
+    installed: bool
+    """True if the program, or the one for which it is an adapter, is in the `PATH` of the gateway."""
+
+
+class AgentProgramPage(TypedDict):
+    """A page of agent programs: installed ones first, then by ID."""
+
+    items: list[AgentProgram]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
 class AgentRetrying(TypedDict):
     """The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.
     Sent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.
@@ -2496,6 +2524,10 @@ class McpServerConfig(TypedDict):
     """Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`."""
 
 
+McpServerName: TypeAlias = str
+"""Name of an MCP server. Agents use it as the prefix of the server's tools."""
+
+
 class CreateSession(TypedDict):
     """Creates a session. The agent is not started yet; the first turn starts it."""
 
@@ -2530,10 +2562,10 @@ class CreateSession(TypedDict):
     """MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
     `INVALID_MESSAGE` if the agent cannot use one of them.
     """
-
-
-CredentialName: TypeAlias = str
-"""Name of a credential, and of the environment variable by which agents receive it."""
+    mcpServerNames: NotRequired[list[McpServerName]]
+    """Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
+    with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
+    """
 
 
 class Credential(TypedDict):
@@ -3983,6 +4015,8 @@ class Fork(TypedDict):
     """Sequence number of the last event to copy. By default, the whole log is copied."""
     name: NotRequired[SessionName]
     """Name of the new session. By default that of the original session."""
+    mcpServerNames: NotRequired[list[McpServerName]]
+    """Names of the tenant's MCP servers that the new session has, as in `NewSession`. By default those of the original session."""
 
 
 GatewayId: TypeAlias = str
@@ -4896,6 +4930,17 @@ class ListSessions(TypedDict):
     """The `nextCursor` of the previous page. Omit it to get the first page."""
 
 
+class ListedModel(TypedDict):
+    """A language model that a provider offers."""
+
+    model: str
+    """Name of the model, as the endpoint knows it."""
+    title: str
+    """Display name."""
+    contextTokens: NotRequired[Count]
+    """Maximum number of tokens that the model can process in one request. Absent if the provider does not list it."""
+
+
 class ManageMembers(TypedDict):
     """Lists, adds or removes members of the tenant, or changes their roles. The reply lists the members after the change.
     Only an owner can add, change or remove an owner, and the last owner cannot be removed or demoted (`LAST_OWNER`).
@@ -4925,10 +4970,6 @@ class MarkedText(TypedDict):
     """Whether the piece matches a word of the query."""
 
 
-McpServerName: TypeAlias = str
-"""Name of an MCP server. Agents use it as the prefix of the server's tools."""
-
-
 class McpServer(TypedDict):
     """An MCP server, without the parts of its configuration that may be secret."""
 
@@ -4938,6 +4979,8 @@ class McpServer(TypedDict):
     """Level at which the server is set: `catalogue` in the agents file, `agent` for all of the tenant's sessions with an agent, `session` for
     one session. A server replaces one of the same name from an earlier level.
     """
+    ofTenant: NotRequired[bool]
+    """True if the session has chosen this server of the tenant. Its source is then `session`. Absent otherwise."""
     command: NotRequired[str]
     """Program of the server, without its arguments; for the source `catalogue` also without its folder. Absent if the server has a URL."""
     origin: NotRequired[str]
@@ -5002,6 +5045,28 @@ class MessagePage(TypedDict):
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class ModelList(TypedDict):
+    """The language models of a provider."""
+
+    items: list[ListedModel]
+    """Up to 1,000 models, the newest first if the provider lists dates. Omits models that are known not to answer prompts."""
+    truncated: bool
+    """True if the provider has further models."""
+
+
+class ModelListRequest(TypedDict):
+    """Request body for listing the models of a provider."""
+
+    api: Literal["openai", "openai-responses", "anthropic", "gemini", "azure", "openrouter", "ollama", "llama.cpp"]
+    """Provider or protocol of the endpoint, as in the agent's entry. An Ensemble gateway has no list."""
+    url: NotRequired[str]
+    """Base URL of the endpoint, as in the agent's entry. Its host must be public, or in a network of `INTEGRATION_NETWORKS`."""
+    apiKey: NotRequired[str]
+    """Value of the provider's key. It is not stored. Without this field and `credential`, no key is sent."""
+    credential: NotRequired[CredentialName]
+    """Name of the tenant's credential that has the key. Excludes `apiKey`."""
 
 
 class NewAnswer(TypedDict):
@@ -5410,6 +5475,10 @@ class NewSession(TypedDict):
     mcpServers: NotRequired[dict[str, McpServerConfig]]
     """MCP servers of the session by `McpServerName`, in addition to those of its agent. Requires the permission `session:write`. Fails with
     `INVALID_MESSAGE` if the agent cannot use one of them.
+    """
+    mcpServerNames: NotRequired[list[McpServerName]]
+    """Names of the tenant's MCP servers that the session has, in addition to `mcpServers`. Requires the permission `session:write`. Fails
+    with `INVALID_MESSAGE` if one of them does not exist, or if the agent cannot use it.
     """
 
 
@@ -6913,6 +6982,51 @@ class Tenant(TypedDict):
     """Time at which the tenant was created, or first used."""
     stateChangedAt: Instant
     """Time at which the tenant got its state."""
+
+
+class TenantMcpServer(TypedDict):
+    """An MCP server that the tenant's sessions can choose, without the parts of its configuration that may be secret."""
+
+    name: McpServerName
+    type: McpTransport
+    command: NotRequired[str]
+    """Program of the server, without its arguments. Absent if the server has a URL."""
+    origin: NotRequired[str]
+    """Scheme, host and port of the server's URL. Absent if the server is a program."""
+    secretNames: list[str]
+    """Names of the environment variables or headers whose values are stored with the server."""
+    credentials: dict[str, CredentialName]
+    """Names of credentials, by the variable or header that receives the value."""
+
+
+class TenantMcpServerConfig(TypedDict):
+    """Request body for setting an MCP server of the tenant. A request with other fields fails with `INVALID_MESSAGE`."""
+
+    command: NotRequired[str]
+    """Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`."""
+    args: NotRequired[list[McpServerValue]]
+    """Command-line arguments. Only with `command`."""
+    env: NotRequired[dict[str, McpServerValue]]
+    """Environment variables of the program, by name. Only with `command`."""
+    url: NotRequired[str]
+    """HTTP or HTTPS URL of the server. Its host must be public, or in a network of `WEBHOOK_ALLOW`."""
+    headers: NotRequired[dict[str, McpServerValue]]
+    """HTTP headers of each request, by name. Only with `url`."""
+    type: NotRequired[McpTransport]
+    """Transport of the server. Defaults to `stdio` with `command`, and to `http` with `url`."""
+    credentials: NotRequired[dict[str, CredentialName]]
+    """Further variables of the program, or headers of each request, each with the name of the tenant's credential that has its value. In the
+    header `Authorization`, a value without a space follows `Bearer`. An agent cannot start if one of the credentials is missing.
+    """
+
+
+class TenantMcpServerPage(TypedDict):
+    """A page of the tenant's MCP servers, by name."""
+
+    items: list[TenantMcpServer]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
 class TenantPage(TypedDict):

@@ -1,0 +1,90 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { McpServerConfig, TenantMcpServer, TenantMcpServerConfig } from "../../../generated/gateway/types.ts";
+import { jsonBytes } from "../../../generated/runtime/validation.ts";
+import { checkMcpUrls } from "../../agents/mcp/mcp-addresses.ts";
+import { problemsOfServer } from "../../agents/mcp/mcp-config.ts";
+import { problemsOfTenantServer, withCredentials } from "../../agents/mcp/mcp-credentials.ts";
+import { AgentError } from "../../agents/runtime/agent-runtime.ts";
+import type { Call } from "../../core/request/call.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { checkServerFields } from "../../core/request/known-fields.ts";
+import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
+import { deleteServer, type McpServerStore, putServer, type SealedServer, TENANT } from "./mcp-server-store.ts";
+
+export interface TenantMcpServersOptions {
+  readonly store: McpServerStore;
+  /** Returns the value of a tenant's credential; null if there is none. */
+  readonly credential: (tenantId: string, name: string) => Promise<string | null>;
+  /** Whether the gateway has a working sandbox, or is in development mode. */
+  readonly permitsCommands: boolean;
+  /** Private addresses and ranges in which servers may be. */
+  readonly networks: readonly string[];
+}
+
+type Caller = Pick<Call, "membership" | "origin">;
+
+/** Checks, stores and opens the MCP servers that the sessions of a tenant can choose by name. */
+export class TenantMcpServers {
+  readonly #options: TenantMcpServersOptions;
+
+  constructor(options: TenantMcpServersOptions) {
+    this.#options = options;
+  }
+
+  async list(tenantId: string): Promise<TenantMcpServer[]> {
+    return (await this.#options.store.list(tenantId, TENANT)).map(viewOf);
+  }
+
+  /** Adds or replaces a server. @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
+  async write({ membership: { tenantId }, origin }: Caller, name: string, body: TenantMcpServerConfig): Promise<TenantMcpServer> {
+    const { store, networks, permitsCommands } = this.#options;
+    const { credentials = {}, ...config } = body;
+    checkServerFields(config, "");
+    const [problem] = problemsOfTenantServer(body);
+    if (problem !== undefined) throw invalidField(problem.path, problem.message, "The configuration of the MCP server is invalid.");
+    if (jsonBytes(body) > LIMITS.mcpServersBytes) throw invalidField("", `must not exceed ${LIMITS.mcpServersBytes} bytes as JSON`);
+    if (config.url !== undefined) await checkMcpUrls([{ url: config.url, path: "/url" }], networks);
+    else if (!permitsCommands) {
+      throw new GatewayError("FORBIDDEN", "An MCP server with a command requires a working sandbox. Use a URL, or ask the operator.");
+    }
+    const sealed = await store.seal(tenantId, name, config);
+    const server = { ...sealed, summary: { ...sealed.summary, credentials } };
+    const message = `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`;
+    await store.change(tenantId, putServer(origin, TENANT, server), new GatewayError("INVALID_MESSAGE", message));
+    return viewOf(server);
+  }
+
+  /** @throws GatewayError NOT_FOUND */
+  delete({ membership, origin }: Caller, name: string): Promise<void> {
+    const rejection = new GatewayError("NOT_FOUND", "The tenant has no such MCP server.");
+    return this.#options.store.change(membership.tenantId, deleteServer(origin, TENANT, name), rejection);
+  }
+
+  /**
+   * Returns the configuration of a server with the values of its credentials, and these values.
+   *
+   * @throws AgentError if a credential cannot be used
+   * @throws SealedSecretError
+   */
+  async open(tenantId: string, server: SealedServer): Promise<{ config: McpServerConfig; secrets: string[] }> {
+    const fail = (cause: string): never => {
+      throw new AgentError({ code: "AGENT_UNAVAILABLE", message: `The MCP server ${server.name} ${cause}` }, { isSafe: true });
+    };
+    const values = await Promise.all(
+      Object.entries(server.summary.credentials ?? {}).map(async ([target, name]) => {
+        const value = await this.#options.credential(tenantId, name).catch((error: unknown) => {
+          if (!(error instanceof GatewayError || error instanceof SealedSecretError)) throw error;
+          return fail(`needs the credential ${name}, which cannot be read. ${error.message}`);
+        });
+        return [target, value ?? fail(`needs the credential ${name}, which does not exist. Store it, and try again.`)] as const;
+      }),
+    );
+    const config = withCredentials(await this.#options.store.open(tenantId, server), values);
+    if (problemsOfServer(config).length > 0) fail("has a credential with a character that its variable or header does not allow.");
+    return { config, secrets: values.map(([, value]) => value) };
+  }
+}
+
+function viewOf({ name, summary }: SealedServer): TenantMcpServer {
+  return { name, credentials: {}, ...summary };
+}
