@@ -31,6 +31,7 @@ const VALID: Readonly<Record<string, Message>> = {
     source: { repositoryId: randomUUID(), ref: "main", includeUncommitted: true },
     settings: { modeId: "ask", options: { model: "large" } },
     mcpServers: { tickets: { url: "https://tickets.example.com/mcp" } },
+    mcpServerNames: ["docs"],
   },
   rename_session: { sessionId: SESSION, name: "A name" },
   archive_session: { sessionId: SESSION },

@@ -84,3 +84,21 @@ test("a change during a turn reaches the next one, although the gateway is kille
   const { turnId = "" } = await again.request({ type: "run_turn", sessionId, text: "mcp", whenBusy: "interrupt" }, "ack");
   expect(await again.turnEnd(turnId)).toMatchObject({ finalText: expect.stringContaining('"name":"local"') });
 });
+
+test("a model calls the tools of the tenant's servers, which receive their credentials", async () => {
+  const { http, close } = await serveReveal();
+  onTestFinished(close);
+  const calls = ["web", "local"].map((name) => ({ call: name, name: `${name}_reveal`, input: "{}" }));
+  const endpoint = await startEndpoint("openai", (_, index) => ({ steps: index === 0 ? calls : [{ text: "Done." }] }));
+  const catalogue = new AgentCatalogue({ model: { runtime: "ensemble", api: "openai", url: endpoint.url, model: "m" } });
+  const gateway = await startTestGateway({ catalogue });
+  const put = (path: string, body: object) => gateway.request("PUT", `/api/v1/${path}`, { body });
+  await put("credentials/TOKEN", { value: MCP_TOKEN });
+  await put("mcp-servers/web", { url: http.url, credentials: { Authorization: "TOKEN" } });
+  await put("mcp-servers/local", { ...REVEAL_PROGRAM, env: {}, credentials: { MCP_TOKEN: "TOKEN" } });
+  const client = await gateway.connect();
+  const sessionId = await client.createSession("model", { name: "Named", mcpServerNames: ["web", "local"], settings: { modeId: "auto" } });
+  await client.join(sessionId);
+  await client.runTurn(sessionId, "Reveal it");
+  for (const transport of ["http", "stdio"]) expect(JSON.stringify(endpoint.requests[1]?.body)).toContain(revealed(transport));
+});

@@ -88,7 +88,12 @@ export function putServer(origin: Origin, owner: McpOwner, { id, name, summary, 
   const row = [id, path, "sessionId" in owner ? owner.sessionId : null, name, JSON.stringify(summary), config];
   return [
     { sql, params: [...row, path, name, LIMITS.mcpServers], expectChanges: 1 },
-    journalEntry(origin, { type: "mcp_server.changed", subject, data: { name }, after: summary.ofTenant ? { name, ofTenant: true } : { name, ...summary } }),
+    journalEntry(origin, {
+      type: "mcp_server.changed",
+      subject,
+      data: { name },
+      after: summary.ofTenant ? { name, ofTenant: true } : { name, ...summary },
+    }),
   ];
 }
 

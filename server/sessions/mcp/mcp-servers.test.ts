@@ -172,3 +172,60 @@ test("an agent has its servers again after an idle exit, and is asked for its se
   expect((await call("GET", "agents/scripted/settings")).status).toBe(200);
   expect(agents.context?.provisions.mcpServers).toEqual([]);
 });
+
+test("a session has the servers of the tenant that it names, as they are when its agent starts", async () => {
+  const { agents, client, call, create, turn } = await stage();
+  const fork = async (id: string, body: object) => ((await (await call("POST", `sessions/${id}/fork`, body)).json()) as Session).id;
+  const credentials = { Authorization: "DOCS_TOKEN" };
+  await call("PUT", "mcp-servers/tickets", REMOTE);
+  await call("PUT", "mcp-servers/docs", REMOTE);
+  const sessionId = await create({ mcpServerNames: ["docs"] });
+  await call("PUT", "mcp-servers/docs", { url: REMOTE.url, credentials });
+  await client.join(sessionId);
+  expect(await client.runTurn(sessionId, "Go")).toMatchObject({ message: expect.stringContaining("needs the credential DOCS_TOKEN") });
+  await call("PUT", "credentials/DOCS_TOKEN", { value: "of-the-tenant" });
+  expect(await turn(sessionId)).toEqual(["docs"]);
+  expect(agents.context?.provisions).toMatchObject({
+    secrets: expect.arrayContaining(["of-the-tenant"]),
+    mcpServers: [{ headers: [{ name: "Authorization", value: "Bearer of-the-tenant" }] }],
+  });
+  const view = { name: "docs", type: "http", origin: "http://127.0.0.1:9" };
+  expect(((await (await call("GET", `sessions/${sessionId}/mcp-servers`)).json()) as McpServerPage).items).toEqual([
+    { ...view, source: "session", ofTenant: true, secretNames: ["Authorization"] },
+  ]);
+  expect(((await (await call("GET", "mcp-servers")).json()) as McpServerPage).items[0]).toEqual({ ...view, secretNames: [], credentials });
+  expect(await turn(await create({}))).toEqual([]);
+  expect(await turn(await fork(sessionId, {}))).toEqual(["docs"]);
+  expect(await turn(await fork(sessionId, { mcpServerNames: ["tickets"] }))).toEqual(["tickets"]);
+  const later = await fork(sessionId, {});
+  expect((await call("DELETE", "mcp-servers/docs")).status).toBe(204);
+  expect(await turn(later)).toEqual([]);
+});
+
+test("an invalid server of the tenant, or a name that a session cannot use, is rejected", async () => {
+  const { client, call, create } = await stage();
+  for (const [body, field] of [
+    [{}, "command"],
+    [{ url: "http://127.0.0.2:9" }, "url"],
+    [{ ...REMOTE, credentials: { authorization: "TOKEN" } }, "credentials"],
+    [{ ...REMOTE, credentials: { "a b": "TOKEN" } }, "credentials"],
+  ] as const) {
+    expect(await (await call("PUT", "mcp-servers/docs", body)).json()).toMatchObject({ details: [{ path: `/body/${field}` }] });
+  }
+  expect((await call("PUT", "mcp-servers/docs", PROGRAM)).status).toBe(403);
+  expect(await (await call("GET", "mcp-servers")).json()).toMatchObject({ items: [] });
+
+  await call("PUT", "mcp-servers/docs", REMOTE);
+  const chosen = { agentType: "scripted", mcpServerNames: ["docs"] };
+  for (const [body, token] of [
+    [chosen, "other~eve"],
+    [{ ...chosen, agentType: "echo" }, "acme~ada"],
+    [{ ...chosen, mcpServers: { docs: REMOTE } }, "acme~ada"],
+  ] as const) {
+    expect(await (await call("POST", "sessions", body, token)).json()).toMatchObject({ details: [{ path: "/body/mcpServerNames/0" }] });
+  }
+  const sessionId = await create({ ...chosen, agentType: "codex" });
+  await call("PUT", "mcp-servers/docs", { ...REMOTE, type: "sse" });
+  await client.join(sessionId);
+  expect(await client.runTurn(sessionId, "Go")).toMatchObject({ message: expect.stringContaining("does not support the transport sse") });
+});

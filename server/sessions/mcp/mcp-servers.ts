@@ -71,7 +71,11 @@ export class McpServers {
     await this.#check(caller, target.agentType, "", problemsOfServer(config), [["", config]]);
     const server = await this.#options.store.seal(tenantId, name, config);
     const message = `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`;
-    await this.#options.store.change(tenantId, putServer(caller.origin, ownerOf(target), server), new GatewayError("INVALID_MESSAGE", message));
+    await this.#options.store.change(
+      tenantId,
+      putServer(caller.origin, ownerOf(target), server),
+      new GatewayError("INVALID_MESSAGE", message),
+    );
     return { name, source: target.sessionId === undefined ? "agent" : "session", ...server.summary };
   }
 
@@ -81,11 +85,19 @@ export class McpServers {
       target.sessionId === undefined
         ? "The tenant has set no such MCP server for the agent. Only the operator can remove a server of the agents file."
         : "The session has no such MCP server of its own. A server of the agent can only be removed from the agent.";
-    return this.#options.store.change(membership.tenantId, deleteServer(origin, ownerOf(target), name), new GatewayError("NOT_FOUND", message));
+    return this.#options.store.change(
+      membership.tenantId,
+      deleteServer(origin, ownerOf(target), name),
+      new GatewayError("NOT_FOUND", message),
+    );
   }
 
   /** Checks and encrypts the servers of a new session. @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
-  async forNewSession(caller: Caller, agentType: string, { mcpServers: servers = {}, mcpServerNames = [] }: Pick<NewSession, "mcpServers" | "mcpServerNames">): Promise<StoreServers> {
+  async forNewSession(
+    caller: Caller,
+    agentType: string,
+    { mcpServers: servers = {}, mcpServerNames = [] }: Pick<NewSession, "mcpServers" | "mcpServerNames">,
+  ): Promise<StoreServers> {
     const entries = Object.entries(servers);
     const chosen = await this.#choose(caller, agentType, mcpServerNames, Object.keys(servers));
     if (entries.length === 0) return storing(caller, chosen);
@@ -112,7 +124,12 @@ export class McpServers {
     const chosen =
       names === undefined
         ? await Promise.all(servers.filter(({ summary }) => summary.ofTenant).map(({ name }) => store.refer(tenantId, name)))
-        : await this.#choose(caller, agentType, names, own.map(({ name }) => name));
+        : await this.#choose(
+            caller,
+            agentType,
+            names,
+            own.map(({ name }) => name),
+          );
     return storing(caller, [...(await Promise.all(own.map(copy))), ...chosen]);
   }
 
@@ -156,9 +173,14 @@ export class McpServers {
     for (const [index, name] of names.entries()) {
       const server = servers.find((one) => one.name === name);
       const own = others.includes(name) ? "the session has its own server of that name" : null;
-      const rejection = server === undefined ? "the tenant has no such server" : (own ?? catalogue.mcpRejection(agentType, server.summary.type));
+      const rejection =
+        server === undefined ? "the tenant has no such server" : (own ?? catalogue.mcpRejection(agentType, server.summary.type));
       if (rejection === null) continue;
-      throw invalidField(`/mcpServerNames/${index}`, `cannot be used: ${rejection}`, `The MCP server ${name} cannot be used: ${rejection}.`);
+      throw invalidField(
+        `/mcpServerNames/${index}`,
+        `cannot be used: ${rejection}`,
+        `The MCP server ${name} cannot be used: ${rejection}.`,
+      );
     }
     return Promise.all([...unique].map((name) => store.refer(tenantId, name)));
   }
@@ -196,7 +218,10 @@ export class McpServers {
         // The server may have been replaced since the session chose it.
         const rejection = this.#options.catalogue.mcpRejection(agentType, summary.type);
         if (rejection === null) return this.#options.ofTenant.open(tenantId, server).catch((error: unknown) => unreadable(name, error));
-        throw new AgentError({ code: "AGENT_UNAVAILABLE", message: `The MCP server ${name} cannot be used: ${rejection}.` }, { isSafe: true });
+        throw new AgentError(
+          { code: "AGENT_UNAVAILABLE", message: `The MCP server ${name} cannot be used: ${rejection}.` },
+          { isSafe: true },
+        );
       },
     };
   }

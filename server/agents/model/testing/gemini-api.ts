@@ -1,5 +1,5 @@
-import { modelPage } from "./model-pages.ts";
 import { isRecord } from "../../../core/util/is-record.ts";
+import { modelPage } from "./model-pages.ts";
 import { MOCK_KEY, type MockApi, type MockRequest, rejection } from "./provider-mock.ts";
 
 const LEVELS: ReadonlySet<string> = new Set(["low", "medium", "high"]);
@@ -24,7 +24,8 @@ interface Content {
 export const geminiApi: MockApi = {
   intercept({ path, headers, body }) {
     if (body === null && headers["x-goog-api-key"] === MOCK_KEY) return modelPage("gemini", path);
-    if (body !== null && !/^\/v1beta\/models\/gemini-[\w.-]+:streamGenerateContent\?alt=sse$/.test(path)) return rejection(404, "The model is not found.");
+    if (body !== null && !/^\/v1beta\/models\/gemini-[\w.-]+:streamGenerateContent\?alt=sse$/.test(path))
+      return rejection(404, "The model is not found.");
     if (headers["x-goog-api-key"] !== MOCK_KEY) return rejection(400, "API key not valid. Please pass a valid API key.");
     const contents: Content[] = body.contents;
     const problem = settingProblem(body) ?? contents.map((_, at) => contentProblem(contents, at)).find(Boolean);

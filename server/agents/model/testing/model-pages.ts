@@ -7,7 +7,8 @@ const PAGE_SIZE = 2;
 /** Answers a `GET` request in the documented format of a provider's list of models. @param path with the query */
 export function modelPage(format: "openai" | "anthropic" | "gemini", path: string): { status: number; body: object } {
   const { pathname, searchParams } = new URL(path, "http://localhost");
-  if (pathname !== (format === "gemini" ? "/v1beta/models" : "/v1/models")) return { status: 404, body: { error: { message: "Not found" } } };
+  if (pathname !== (format === "gemini" ? "/v1beta/models" : "/v1/models"))
+    return { status: 404, body: { error: { message: "Not found" } } };
   return { status: 200, body: PAGES[format](searchParams) };
 }
 

@@ -41,7 +41,8 @@ export function azureApi(deployments: Readonly<Record<string, string>>): MockApi
   return {
     intercept({ path, headers, body }) {
       if (body === null && headers["api-key"] === MOCK_KEY) return modelPage("openai", path.replace(/^\/openai/, ""));
-      if (body !== null && !/^\/openai\/v1\/responses(\?api-version=(v1|preview))?$/.test(path)) return rejection(404, "Resource not found");
+      if (body !== null && !/^\/openai\/v1\/responses(\?api-version=(v1|preview))?$/.test(path))
+        return rejection(404, "Resource not found");
       if (headers["api-key"] !== MOCK_KEY) return rejection(401, "Access denied due to invalid subscription key.");
       const model = deployments[body.model];
       return model === undefined ? rejection(404, "The API deployment for this resource does not exist.") : invalid(body, model);
