@@ -1139,12 +1139,22 @@ export interface McpServersListInput {
 
 export type McpServersListResult = { status: 200; body: TenantMcpServerPage };
 
+export interface McpServersReadInput {
+  name: McpServerName;
+}
+
+export type McpServersReadResult = { status: 200; body: TenantMcpServer; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
 export interface McpServersWriteInput {
   name: McpServerName;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
   body: TenantMcpServerConfig;
 }
 
-export type McpServersWriteResult = { status: 200; body: TenantMcpServer };
+export type McpServersWriteResult = { status: 200; body: TenantMcpServer; headers: { etag: string } } | { status: 201; body: TenantMcpServer; headers: { location: string; etag: string } };
 
 export interface McpServersDeleteInput {
   name: McpServerName;
@@ -3141,6 +3151,9 @@ export interface AgentMcpServersOperations<Call> {
 export interface McpServersOperations<Call> {
   /** Lists the tenant's MCP servers. A session has only those that it names in `mcpServerNames`. */
   readonly list: (input: McpServersListInput, call: Call) => Promise<McpServersListResult>;
+
+  /** Returns an MCP server of the tenant. */
+  readonly read: (input: McpServersReadInput, call: Call) => Promise<McpServersReadResult>;
 
   /**
    * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with

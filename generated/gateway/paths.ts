@@ -86,6 +86,7 @@ export const PATHS = {
   "AgentMcpServers.write": "/api/v1/agents/{agentType}/mcp-servers/{name}",
   "AgentMcpServers.delete": "/api/v1/agents/{agentType}/mcp-servers/{name}",
   "McpServers.list": "/api/v1/mcp-servers",
+  "McpServers.read": "/api/v1/mcp-servers/{name}",
   "McpServers.write": "/api/v1/mcp-servers/{name}",
   "McpServers.delete": "/api/v1/mcp-servers/{name}",
   "Me.read": "/api/v1/me",

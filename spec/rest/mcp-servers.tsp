@@ -143,6 +143,13 @@ interface McpServers {
   @permission(Permission.sessionRead)
   list(...PageRequest): TenantMcpServerPage | Problem;
 
+  /** Returns an MCP server of the tenant. */
+  @get
+  @route("/{name}")
+  @permission(Permission.sessionRead)
+  @raises(ErrorCode.NOT_FOUND)
+  read(@path name: McpServerName): Versioned<TenantMcpServer> | NotModified | Problem;
+
   /**
    * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
    * `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
@@ -151,8 +158,12 @@ interface McpServers {
   @route("/{name}")
   @permission(Permission.credentialManage)
   @stepUp
-  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.STEP_UP_REQUIRED)
-  write(@path name: McpServerName, @body body: TenantMcpServerConfig): TenantMcpServer | Problem;
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.STEP_UP_REQUIRED, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
+  write(
+    @path name: McpServerName,
+    ...VersionedRequest,
+    @body body: TenantMcpServerConfig,
+  ): Versioned<TenantMcpServer> | Created<TenantMcpServer> | Problem;
 
   /** Removes an MCP server of the tenant. Sessions run without it while no server has its name. Running agents keep it until they end. */
   @delete

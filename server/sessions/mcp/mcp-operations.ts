@@ -2,6 +2,7 @@ import type * as rest from "../../../generated/gateway/operations.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { Call } from "../../core/request/call.ts";
 import { pageByKey } from "../../core/request/paging.ts";
+import { created, versioned } from "../../core/request/resource.ts";
 import type { SessionCall } from "../session-call.ts";
 import { sessionNotFound } from "../session-not-found.ts";
 import type { McpServers, McpTarget } from "./mcp-servers.ts";
@@ -78,8 +79,14 @@ export class TenantMcpServersOperations implements rest.McpServersOperations<Cal
     return { status: 200, body: pageByKey(request, await this.#servers.list(membership.tenantId), ({ name }) => name) } as const;
   }
 
-  async write({ name, body }: rest.McpServersWriteInput, call: Call) {
-    return { status: 200, body: await this.#servers.write(call, name, body) } as const;
+  async read({ name }: rest.McpServersReadInput, { membership }: Call) {
+    const { version, view } = await this.#servers.read(membership.tenantId, name);
+    return versioned(version, view);
+  }
+
+  async write({ name, body, ...preconditions }: rest.McpServersWriteInput, call: Call) {
+    const { version, view, isNew } = await this.#servers.write(call, name, body, preconditions);
+    return isNew ? created(`mcp-servers/${name}`, version, view) : versioned(version, view);
   }
 
   async delete({ name }: rest.McpServersDeleteInput, call: Call) {

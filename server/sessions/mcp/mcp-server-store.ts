@@ -97,6 +97,13 @@ export function putServer(origin: Origin, owner: McpOwner, { id, name, summary, 
   ];
 }
 
+/** Returns a statement for before `putServer` that fails unless the server's row has an ID, or with null unless it does not exist. */
+export function expectVersion(owner: McpOwner, name: string, id: string | null): Statement {
+  return id === null
+    ? { sql: "DELETE FROM mcp_servers WHERE owner = ? AND name = ?", params: [pathOf(owner), name], expectChanges: 0 }
+    : { sql: "DELETE FROM mcp_servers WHERE id = ?", params: [id], expectChanges: 1 };
+}
+
 /** Returns the statements that remove a server. They fail if it does not exist. */
 export function deleteServer(origin: Origin, owner: McpOwner, name: string): Statement[] {
   const subject = subjectOf(owner, name);

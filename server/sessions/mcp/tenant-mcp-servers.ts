@@ -8,8 +8,9 @@ import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { checkServerFields } from "../../core/request/known-fields.ts";
+import { checkPreconditions, found, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
-import { deleteServer, type McpServerStore, putServer, type SealedServer, TENANT } from "./mcp-server-store.ts";
+import { deleteServer, expectVersion, type McpServerStore, putServer, type SealedServer, TENANT } from "./mcp-server-store.ts";
 
 export interface TenantMcpServersOptions {
   readonly store: McpServerStore;
@@ -23,6 +24,12 @@ export interface TenantMcpServersOptions {
 
 type Caller = Pick<Call, "membership" | "origin">;
 
+/** A server with the ID of its row, which every write replaces. */
+interface VersionedServer {
+  readonly version: string;
+  readonly view: TenantMcpServer;
+}
+
 /** Checks, stores and opens the MCP servers that the sessions of a tenant can choose by name. */
 export class TenantMcpServers {
   readonly #options: TenantMcpServersOptions;
@@ -35,8 +42,23 @@ export class TenantMcpServers {
     return (await this.#options.store.list(tenantId, TENANT)).map(viewOf);
   }
 
-  /** Adds or replaces a server. @throws GatewayError FORBIDDEN, INVALID_MESSAGE */
-  async write({ membership: { tenantId }, origin }: Caller, name: string, body: TenantMcpServerConfig): Promise<TenantMcpServer> {
+  /** @throws GatewayError NOT_FOUND */
+  async read(tenantId: string, name: string): Promise<VersionedServer> {
+    const all = await this.#options.store.list(tenantId, TENANT);
+    const server = found(
+      all.find((one) => one.name === name),
+      "MCP server",
+    );
+    return { version: server.id, view: viewOf(server) };
+  }
+
+  /** Adds or replaces a server. @throws GatewayError FORBIDDEN, INVALID_MESSAGE, VERSION_CONFLICT, PRECONDITION_FAILED */
+  async write(
+    { membership: { tenantId }, origin }: Caller,
+    name: string,
+    body: TenantMcpServerConfig,
+    preconditions: Preconditions,
+  ): Promise<VersionedServer & { isNew: boolean }> {
     const { store, networks, permitsCommands } = this.#options;
     const { credentials = {}, ...config } = body;
     checkServerFields(config, "");
@@ -49,9 +71,17 @@ export class TenantMcpServers {
     }
     const sealed = await store.seal(tenantId, name, config);
     const server = { ...sealed, summary: { ...sealed.summary, credentials } };
-    const message = `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`;
-    await store.change(tenantId, putServer(origin, TENANT, server), new GatewayError("INVALID_MESSAGE", message));
-    return viewOf(server);
+    return retryOnConflict(async () => {
+      const all = await store.list(tenantId, TENANT);
+      const version = all.find((one) => one.name === name)?.id ?? null;
+      checkPreconditions(preconditions, version, "MCP server");
+      if (version === null && all.length >= LIMITS.mcpServers) {
+        throw new GatewayError("INVALID_MESSAGE", `The maximum of ${LIMITS.mcpServers} MCP servers is reached. Remove one first.`);
+      }
+      const conflict = new GatewayError("VERSION_CONFLICT", "The MCP server changed in the meantime.");
+      await store.change(tenantId, [expectVersion(TENANT, name, version), ...putServer(origin, TENANT, server)], conflict);
+      return { version: server.id, view: viewOf(server), isNew: version === null };
+    });
   }
 
   /** @throws GatewayError NOT_FOUND */

@@ -996,8 +996,16 @@ export interface McpServersListParams {
   readonly cursor?: Cursor;
 }
 
+export interface McpServersReadParams {
+  readonly name: McpServerName;
+}
+
 export interface McpServersWriteParams {
   readonly name: McpServerName;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
   readonly body: TenantMcpServerConfig;
 }
 
@@ -3246,13 +3254,22 @@ export class McpServersRest {
   }
 
   /**
+   * Returns an MCP server of the tenant.
+   *
+   * Requires `session:read`. `GET /api/v1/mcp-servers/{name}`.
+   */
+  read(input: McpServersReadParams, options?: RequestOptions): Promise<Answer<TenantMcpServer>> {
+    return this.#rest.request<TenantMcpServer>({"method":"GET","path":"/api/v1/mcp-servers/{name}","body":"json"}, input, options);
+  }
+
+  /**
    * Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
    * `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
    *
    * Requires `credential:manage`. `PUT /api/v1/mcp-servers/{name}`.
    */
   write(input: McpServersWriteParams, options?: RequestOptions): Promise<Answer<TenantMcpServer>> {
-    return this.#rest.request<TenantMcpServer>({"method":"PUT","path":"/api/v1/mcp-servers/{name}","body":"json"}, input, options);
+    return this.#rest.request<TenantMcpServer>({"method":"PUT","path":"/api/v1/mcp-servers/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[200,201]}, input, options);
   }
 
   /**

@@ -4001,10 +4001,31 @@ class McpServersOperations:
         )
         return pages(self._requester, request)
 
+    async def read(
+        self,
+        *,
+        name: McpServerName,
+    ) -> Versioned[TenantMcpServer]:
+        """Returns an MCP server of the tenant.
+
+        `GET /api/v1/mcp-servers/{name}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/mcp-servers/{name}",
+            path_parameters={
+                "name": name,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     async def write(
         self,
         *,
         name: McpServerName,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
         command: Optional[str] = None,
         args: Optional[Sequence[McpServerValue]] = None,
         env: Optional[Mapping[str, McpServerValue]] = None,
@@ -4012,7 +4033,7 @@ class McpServersOperations:
         headers: Optional[Mapping[str, McpServerValue]] = None,
         type: Optional[McpTransport] = None,
         credentials: Optional[Mapping[str, CredentialName]] = None,
-    ) -> TenantMcpServer:
+    ) -> Versioned[TenantMcpServer]:
         """Adds or replaces an MCP server of the tenant. Sessions that have chosen it receive it with the next start of their agent. A server with
         `command` fails with `FORBIDDEN` unless the gateway has a working sandbox or is in development mode.
 
@@ -4020,6 +4041,8 @@ class McpServersOperations:
 
         Arguments:
 
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - command: Program to run on the gateway's machine, in the session's workspace: a path, or a name to look up in `PATH`.
         - args: Command-line arguments. Only with `command`.
         - env: Environment variables of the program, by name. Only with `command`.
@@ -4035,6 +4058,14 @@ class McpServersOperations:
             path_parameters={
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[200, 201],
             body=gathered(
                 {},
                 {
@@ -4049,8 +4080,7 @@ class McpServersOperations:
             ),
         )
         answer = await self._requester.request(request)
-        body: TenantMcpServer = answer.body
-        return body
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     async def delete(
         self,
