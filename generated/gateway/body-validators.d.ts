@@ -20,6 +20,7 @@ export declare const SessionCommitsDeliver_body: Validator;
 export declare const SessionPullRequestsPush_body: Validator;
 export declare const SessionPullRequestsPropose_body: Validator;
 export declare const FilesSign_body: Validator;
+export declare const AgentsWrite_body: Validator;
 export declare const AgentSignInsStart_body: Validator;
 export declare const AgentSignInsSendCode_body: Validator;
 export declare const ModelListsCreate_body: Validator;

@@ -7128,7 +7128,7 @@ return errors === 0;
 }
 
 export const JournalData = validate85;
-const schema131 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"description":"A user saved a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.committed":{"description":"A user committed files of the workspace.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"description":"A user brought a commit into the repository's folder, or pushed it.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery, as in the event `commit.delivered`.","type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"description":"A user opened a terminal, or the agent started a command in the background.","type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"description":"A user closed a terminal.","type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"description":"A repository was registered.","type":"object","properties":{},"required":[]},"repository.changed":{"description":"A repository was changed.","type":"object","properties":{},"required":[]},"repository.deleted":{"description":"A repository was deleted.","type":"object","properties":{},"required":[]},"pull_request.proposed":{"description":"A commit was proposed in the session's pull request.","type":"object","properties":{"number":{"description":"Number of the pull request within its repository.","type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"description":"Whether the pull request was created, and not updated.","type":"boolean"}},"required":["number","commit","head","base","isNew"]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"description":"A member has created or replaced a personal credential.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"description":"A personal credential was deleted.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"description":"A member has started to sign in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"description":"A member has signed in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"description":"A member has signed out of an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.committed","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","pull_request.proposed","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
+const schema131 = {"description":"Data of the journal's entries, by type. Entries contain no secrets, and of the text that people and agents write only IDs and lengths.","type":"object","properties":{"session.created":{"description":"A session was created.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"forkedFrom":{"description":"Session that it was forked from.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["agentType"]},"session.imported":{"description":"A session was imported with its log. There are no entries about the turns in that log.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"importId":{"description":"The import that has added it.","$ref":"spec://protocol/#/$defs/JobId"}},"required":["agentType","importId"]},"session.updated":{"description":"The name, the project or the metadata of a session was changed.","type":"object","properties":{},"required":[]},"session.archived":{"description":"A session was archived.","type":"object","properties":{},"required":[]},"session.unarchived":{"description":"An archived session was opened again.","type":"object","properties":{},"required":[]},"session.deleted":{"description":"A session was deleted.","type":"object","properties":{},"required":[]},"session.rewound":{"description":"A session was rewound to the beginning of a turn.","type":"object","properties":{"turnId":{"description":"First turn that was removed from the conversation.","$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"session.file_restored":{"description":"A user restored an earlier version of a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.file_saved":{"description":"A user saved a file in the workspace.","type":"object","properties":{"iteration":{"description":"The new version of the file.","$ref":"spec://protocol/#/$defs/Iteration"}},"required":["iteration"]},"session.committed":{"description":"A user committed files of the workspace.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"}},"required":["commit"]},"session.delivered":{"description":"A user brought a commit into the repository's folder, or pushed it.","type":"object","properties":{"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"how":{"description":"Way of the delivery, as in the event `commit.delivered`.","type":"string","enum":["branch","merge","apply","push"]}},"required":["commit","how"]},"session.settings_changed":{"description":"A user changed the mode or the options of the agent.","type":"object","properties":{},"required":[]},"session.queue_changed":{"description":"A user moved a queued turn, or changed its prompt.","type":"object","properties":{"turnId":{"description":"Turn with a new prompt. Absent if no prompt was changed.","$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the new prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":[]},"turn.started":{"description":"A turn started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the prompt in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.steered":{"description":"A user sent guidance to a running turn.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"textLength":{"description":"Length of the guidance in UTF-16 code units.","$ref":"spec://protocol/#/$defs/Count"}},"required":["turnId","textLength"]},"turn.completed":{"description":"A turn ended.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"stopReason":{"description":"Reason why the agent ended the turn, as in the event `turn_complete`.","type":"string","enum":["end_turn","max_tokens","max_turn_requests","refusal"]},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","stopReason","usage"]},"turn.stopped":{"description":"A turn was stopped.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"usage":{"$ref":"spec://protocol/#/$defs/TurnUsage"}},"required":["turnId","usage"]},"turn.withdrawn":{"description":"A user withdrew a queued turn before it started.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"}},"required":["turnId"]},"turn.failed":{"description":"A turn failed.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["turnId","code"]},"question.asked":{"description":"An agent asked a question.","$ref":"spec://protocol/#/$defs/RequestData"},"question.answered":{"description":"A question was answered.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"dismissed":{"description":"Whether the user declined to answer.","type":"boolean"}},"required":["turnId","requestId","dismissed"]},"permission.asked":{"description":"An agent asked for a permission.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"kind":{"$ref":"spec://protocol/#/$defs/ToolKind"}},"required":["turnId","requestId"]},"permission.answered":{"description":"A permission was granted or rejected.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"requestId":{"$ref":"spec://protocol/#/$defs/RequestId"},"approved":{"type":"boolean"}},"required":["turnId","requestId","approved"]},"member.joined":{"description":"A user with a valid token became a member without an invitation. The first one becomes the owner.","$ref":"spec://protocol/#/$defs/MemberData"},"member.added":{"description":"A user was added.","$ref":"spec://protocol/#/$defs/MemberData"},"member.role_changed":{"description":"The role of a member was changed.","$ref":"spec://protocol/#/$defs/MemberData"},"member.email_changed":{"description":"The email address of a member was changed to that of their token.","type":"object","properties":{},"required":[]},"member.removed":{"description":"A member was removed.","type":"object","properties":{},"required":[]},"member.signed_in":{"description":"A member signed in.","type":"object","properties":{"signInId":{"description":"The sign-in. Tokens name it in their claim `sid`.","type":"string","maxLength":64},"secondFactor":{"description":"Whether the member used a passkey, or a code besides the password.","type":"boolean"}},"required":["signInId","secondFactor"]},"member.signed_out":{"description":"The sign-in of a member ended: on the device itself, from another device, by a new password, or because it expired.","$ref":"spec://protocol/#/$defs/SignInData"},"member.sign_in_failed":{"description":"Somebody tried to sign in as the member.","type":"object","properties":{"secondFactor":{"description":"Whether the password was right, and the code was not.","type":"boolean"}},"required":["secondFactor"]},"member.password_changed":{"description":"The member's password was changed, or replaced by a link in an email.","type":"object","properties":{},"required":[]},"member.passkey_added":{"description":"A passkey was added to the member's account.","type":"object","properties":{},"required":[]},"member.passkey_removed":{"description":"A passkey was removed from the member's account.","type":"object","properties":{},"required":[]},"member.two_factor_enabled":{"description":"From now on, the member needs a code besides the password.","type":"object","properties":{},"required":[]},"member.two_factor_disabled":{"description":"The member needs no code besides the password any more.","type":"object","properties":{},"required":[]},"invitation.created":{"description":"Somebody was invited.","$ref":"spec://protocol/#/$defs/MemberData"},"invitation.accepted":{"description":"Somebody became a member by an invitation.","$ref":"spec://protocol/#/$defs/InvitationAcceptedData"},"invitation.deleted":{"description":"An invitation was deleted before anybody accepted it.","type":"object","properties":{},"required":[]},"setting.changed":{"description":"A setting of the tenant was changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"setting.deleted":{"description":"A setting of the tenant was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.changed":{"description":"A project was created or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"project.deleted":{"description":"A project was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.changed":{"description":"A skill was uploaded, replaced, or enabled or disabled for the tenant.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"skill.deleted":{"description":"A skill was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.changed":{"description":"A device was registered or changed.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"device.deleted":{"description":"A device was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.changed":{"description":"Another entry was changed, for example a preference.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.deleted":{"description":"Another entry was deleted, or has expired.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"configuration.skipped":{"description":"Changes are missing: the configuration store had removed them before the gateway could record them.","type":"object","properties":{"afterRevision":{"description":"Revision of the last change that was recorded.","$ref":"spec://protocol/#/$defs/Count"},"untilRevision":{"description":"Revision of the last change that is missing.","$ref":"spec://protocol/#/$defs/Count"}},"required":["afterRevision","untilRevision"]},"file.uploaded":{"description":"A file was uploaded.","type":"object","properties":{"mimeType":{"type":"string","maxLength":127},"size":{"description":"Size in bytes.","$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"}},"required":["mimeType","size","hash"]},"file.deleted":{"description":"An uploaded file was deleted.","type":"object","properties":{},"required":[]},"file.restored":{"description":"A deleted file was restored.","type":"object","properties":{},"required":[]},"file.purged":{"description":"A deleted file was removed permanently, or a file has expired.","type":"object","properties":{},"required":[]},"file.signed":{"description":"A link to a file was signed.","type":"object","properties":{"expiresAt":{"description":"Time at which the link stops working.","$ref":"spec://protocol/#/$defs/Instant"}},"required":["expiresAt"]},"credits.spent":{"description":"A turn was charged.","type":"object","properties":{"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["turnId","amount"]},"access.denied":{"description":"A request failed with `FORBIDDEN`. If the same caller repeats it, one entry a minute has the number of further attempts, so that a\nflood of them does not fill the disk.","type":"object","properties":{"action":{"description":"Message, endpoint or method, for example `delete_session`, `Sessions.delete` or `session/delete`.","type":"string","maxLength":128},"count":{"description":"Number of attempts.","$ref":"spec://protocol/#/$defs/Count"}},"required":["action","count"]},"notification.created":{"description":"A person was notified. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.read":{"description":"A person has read or archived a notification. The subject is the person, `members/{userId}`.","$ref":"spec://protocol/#/$defs/NotificationData"},"notification.all_read":{"description":"A person has marked all notifications as read. The subject is the person, `members/{userId}`.","type":"object","properties":{},"required":[]},"notification.closed":{"description":"Nothing is left to do about some notifications. The subject is that of the notifications, for example `sessions/{sessionId}`.","type":"object","properties":{"key":{"description":"Identifies the notifications: for a request of an agent, its `requestId`.","type":"string","maxLength":512}},"required":["key"]},"session.process_started":{"description":"A user opened a terminal, or the agent started a command in the background.","type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"session.process_removed":{"description":"A user closed a terminal.","type":"object","properties":{"processId":{"$ref":"spec://protocol/#/$defs/ProcessId"}},"required":["processId"]},"repository.created":{"description":"A repository was registered.","type":"object","properties":{},"required":[]},"repository.changed":{"description":"A repository was changed.","type":"object","properties":{},"required":[]},"repository.deleted":{"description":"A repository was deleted.","type":"object","properties":{},"required":[]},"pull_request.proposed":{"description":"A commit was proposed in the session's pull request.","type":"object","properties":{"number":{"description":"Number of the pull request within its repository.","type":"integer","minimum":1},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"description":"Branch with the changes.","$ref":"spec://protocol/#/$defs/GitReference"},"base":{"description":"Branch that the changes are for.","$ref":"spec://protocol/#/$defs/GitReference"},"isNew":{"description":"Whether the pull request was created, and not updated.","type":"boolean"}},"required":["number","commit","head","base","isNew"]},"agent.changed":{"description":"An agent was added or replaced.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"agent.deleted":{"description":"An agent was deleted.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"mcp_server.changed":{"description":"An MCP server was added or replaced.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"mcp_server.deleted":{"description":"An MCP server was removed.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/McpServerName"}},"required":["name"]},"room.changed":{"description":"A room was created or changed, or a user was invited to it or removed from it.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"room.deleted":{"description":"A room was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"api_key.created":{"description":"An API key was created.","type":"object","properties":{},"required":[]},"api_key.changed":{"description":"An API key was changed.","type":"object","properties":{},"required":[]},"api_key.rotated":{"description":"An API key got a new secret.","type":"object","properties":{},"required":[]},"api_key.deleted":{"description":"An API key was deleted.","type":"object","properties":{},"required":[]},"role.created":{"description":"A custom role was created.","type":"object","properties":{},"required":[]},"role.changed":{"description":"A role was changed.","type":"object","properties":{},"required":[]},"role.deleted":{"description":"A role was deleted.","type":"object","properties":{},"required":[]},"job.dead":{"description":"A job has failed permanently, although the gateway has tried it again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.cancelled":{"description":"A job was cancelled by a user.","$ref":"spec://protocol/#/$defs/JobEntryData"},"job.retried":{"description":"A user lets a job, or all dead jobs of a type, run again.","$ref":"spec://protocol/#/$defs/JobEntryData"},"sign_in_provider.created":{"description":"A single sign-on provider was created.","type":"object","properties":{},"required":[]},"sign_in_provider.changed":{"description":"A single sign-on provider was changed.","type":"object","properties":{},"required":[]},"sign_in_provider.deleted":{"description":"A single sign-on provider was deleted.","type":"object","properties":{},"required":[]},"credential.changed":{"description":"A credential was created or replaced.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.deleted":{"description":"A credential was deleted.","$ref":"spec://protocol/#/$defs/ConfigurationData"},"credential.key_rotated":{"description":"Secrets of the tenant were encrypted with another key. The subject is `credentials`.","type":"object","properties":{"keyId":{"description":"ID of the new key.","$ref":"spec://protocol/#/$defs/EncryptionKeyId"},"count":{"description":"Number of secrets.","$ref":"spec://protocol/#/$defs/Count"}},"required":["keyId","count"]},"personal_credential.changed":{"description":"A member has created or replaced a personal credential.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_credential.deleted":{"description":"A personal credential was deleted.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"required":["name"]},"personal_sign_in.started":{"description":"A member has started to sign in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.created":{"description":"A member has signed in to an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"personal_sign_in.deleted":{"description":"A member has signed out of an agent.","type":"object","properties":{"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["agentType"]},"integration.connected":{"description":"A service was connected.","type":"object","properties":{},"required":[]},"integration.changed":{"description":"The settings or secrets of a connection were changed.","type":"object","properties":{},"required":[]},"integration.disconnected":{"description":"A service was disconnected.","type":"object","properties":{},"required":[]},"issue.created":{"description":"An issue was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"comment.created":{"description":"An issue or pull request at GitHub was commented on.","$ref":"spec://protocol/#/$defs/GithubItemData"},"pull_request.created":{"description":"A pull request was created at GitHub.","$ref":"spec://protocol/#/$defs/GithubItemData"},"webhook.created":{"description":"A webhook was created.","type":"object","properties":{},"required":[]},"webhook.changed":{"description":"A webhook was changed.","type":"object","properties":{},"required":[]},"webhook.rotated":{"description":"A webhook got a new secret.","type":"object","properties":{},"required":[]},"webhook.disabled":{"description":"The gateway has disabled a webhook.","type":"object","properties":{"reason":{"description":"Reason, as in `Webhook`.","type":"string","enum":["gone","failing"]},"owner":{"description":"User who created the webhook.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["reason","owner"]},"webhook.tested":{"description":"A user tested a webhook. Only the tested webhook receives this entry, whatever its `types` are.","type":"object","properties":{},"required":[]},"webhook.deleted":{"description":"A webhook was deleted.","type":"object","properties":{},"required":[]},"credits.granted":{"description":"Credits were granted. The subject is `billing/balance`.","type":"object","properties":{"amount":{"$ref":"spec://protocol/#/$defs/Decimal"}},"required":["amount"]},"budget.changed":{"description":"The budget was changed. The subject is `billing/budget`.","type":"object","properties":{},"required":[]},"budget.exceeded":{"description":"A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member.","type":"object","properties":{"period":{"description":"Period of the limit.","type":"string","enum":["day","month"]}},"required":["period"]},"automation.created":{"description":"An automation was created.","type":"object","properties":{},"required":[]},"automation.changed":{"description":"The settings of an automation were changed.","type":"object","properties":{},"required":[]},"automation.paused":{"description":"An automation was paused, by a user or because its creator cannot run it any more.","type":"object","properties":{},"required":[]},"automation.resumed":{"description":"An automation was resumed.","type":"object","properties":{},"required":[]},"automation.deleted":{"description":"An automation was deleted.","type":"object","properties":{},"required":[]},"automation_run.created":{"description":"A run was added: it starts as soon as it can, or was skipped or missed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"cause":{"$ref":"spec://protocol/#/$defs/RunCause"}},"required":["runId","cause"]},"automation_run.started":{"description":"A run has started.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.waiting":{"description":"A run waits for the decision of a person.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.decided":{"description":"A user has approved or rejected a step of a run.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"approved":{"type":"boolean"}},"required":["runId","approved"]},"automation_run.succeeded":{"description":"A run has succeeded.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"automation_run.failed":{"description":"A run has failed.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"},"code":{"$ref":"spec://protocol/#/$defs/ErrorCode"}},"required":["runId","code"]},"automation_run.cancelled":{"description":"A run was cancelled.","$ref":"spec://protocol/#/$defs/AutomationRunData"},"export.created":{"description":"An export was requested.","$ref":"spec://protocol/#/$defs/NewExport"},"export.completed":{"description":"The archive of an export is ready.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"export.failed":{"description":"An export has failed because it exceeds a limit, or because its caller has lost a permission.","type":"object","properties":{},"required":[]},"import.created":{"description":"An import was requested.","type":"object","properties":{"fileId":{"$ref":"spec://protocol/#/$defs/FileId"},"dryRun":{"description":"Whether nothing is changed.","type":"boolean"}},"required":["fileId","dryRun"]},"import.completed":{"description":"An import has ended.","$ref":"spec://protocol/#/$defs/TransferEntryData"},"import.failed":{"description":"An import has failed because its file cannot be read, or because its caller has lost a permission.","type":"object","properties":{},"required":[]}},"required":["session.created","session.imported","session.updated","session.archived","session.unarchived","session.deleted","session.rewound","session.file_restored","session.file_saved","session.committed","session.delivered","session.settings_changed","session.queue_changed","turn.started","turn.steered","turn.completed","turn.stopped","turn.withdrawn","turn.failed","question.asked","question.answered","permission.asked","permission.answered","member.joined","member.added","member.role_changed","member.email_changed","member.removed","member.signed_in","member.signed_out","member.sign_in_failed","member.password_changed","member.passkey_added","member.passkey_removed","member.two_factor_enabled","member.two_factor_disabled","invitation.created","invitation.accepted","invitation.deleted","setting.changed","setting.deleted","project.changed","project.deleted","skill.changed","skill.deleted","device.changed","device.deleted","configuration.changed","configuration.deleted","configuration.skipped","file.uploaded","file.deleted","file.restored","file.purged","file.signed","credits.spent","access.denied","notification.created","notification.read","notification.all_read","notification.closed","session.process_started","session.process_removed","repository.created","repository.changed","repository.deleted","pull_request.proposed","agent.changed","agent.deleted","mcp_server.changed","mcp_server.deleted","room.changed","room.deleted","api_key.created","api_key.changed","api_key.rotated","api_key.deleted","role.created","role.changed","role.deleted","job.dead","job.cancelled","job.retried","sign_in_provider.created","sign_in_provider.changed","sign_in_provider.deleted","credential.changed","credential.deleted","credential.key_rotated","personal_credential.changed","personal_credential.deleted","personal_sign_in.started","personal_sign_in.created","personal_sign_in.deleted","integration.connected","integration.changed","integration.disconnected","issue.created","comment.created","pull_request.created","webhook.created","webhook.changed","webhook.rotated","webhook.disabled","webhook.tested","webhook.deleted","credits.granted","budget.changed","budget.exceeded","automation.created","automation.changed","automation.paused","automation.resumed","automation.deleted","automation_run.created","automation_run.started","automation_run.waiting","automation_run.decided","automation_run.succeeded","automation_run.failed","automation_run.cancelled","export.created","export.completed","export.failed","import.created","import.completed","import.failed"],"$id":"spec://export/JournalData"};
 const schema135 = {"description":"ID of a job, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const schema137 = {"description":"Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file.","type":"integer","minimum":1};
 const schema139 = {"description":"Full hash of a commit or tree.","type":"string","pattern":"^[0-9a-f]{40}$"};
@@ -7137,16 +7137,16 @@ const schema171 = {"description":"Data of entries about sign-ins.","type":"objec
 const schema181 = {"description":"SHA-256 hash of a file's bytes, as 64 lower-case hexadecimal digits.","type":"string","pattern":"^[0-9a-f]{64}$"};
 const schema182 = {"description":"ISO 8601 timestamp in UTC with milliseconds, for example `2026-01-31T12:00:00.000Z`.","type":"string","pattern":"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$","format":"date-time"};
 const schema191 = {"description":"Name of a branch or tag.","type":"string","minLength":1,"maxLength":250,"pattern":"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"};
-const schema193 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
-const schema198 = {"description":"Name of a key that encrypts secrets.","type":"string","minLength":1,"maxLength":64};
-const schema211 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
-const schema212 = {"description":"Cause of a run: a trigger, or a user who has started it.","type":"string","enum":["schedule","interval","event","webhook","user"]};
-const schema223 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema195 = {"description":"Name of an MCP server. Agents use it as the prefix of the server's tools.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema200 = {"description":"Name of a key that encrypts secrets.","type":"string","minLength":1,"maxLength":64};
+const schema213 = {"description":"ID of a run of an automation, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
+const schema214 = {"description":"Cause of a run: a trigger, or a user who has started it.","type":"string","enum":["schedule","interval","event","webhook","user"]};
+const schema225 = {"description":"ID of an uploaded file, assigned by the gateway.","type":"string","pattern":"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$","format":"uuid"};
 const pattern53 = new RegExp("^[0-9a-f]{40}$");
 const pattern70 = new RegExp("^[0-9a-f]{64}$");
 const pattern71 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$");
 const pattern78 = new RegExp("^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$");
-const pattern80 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$");
+const pattern82 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$");
 
 function validate86(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7698,9 +7698,9 @@ validate111.errors = vErrors;
 return errors === 0;
 }
 
-const schema195 = {"description":"Data of entries about jobs.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"},"userId":{"description":"User on whose behalf the job runs.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type"]};
-const schema196 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
-const pattern82 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$");
+const schema197 = {"description":"Data of entries about jobs.","type":"object","properties":{"type":{"description":"Type of the jobs.","$ref":"spec://protocol/#/$defs/JobType"},"userId":{"description":"User on whose behalf the job runs.","$ref":"spec://protocol/#/$defs/UserId"}},"required":["type"]};
+const schema198 = {"description":"Kind of work of a job, for example `webhook.deliver`. New versions of the gateway add types.","type":"string","pattern":"^[a-z_]{1,50}[.][a-z_]{1,49}$"};
+const pattern84 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$");
 
 function validate116(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7719,7 +7719,7 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern82.test(data0)){
+if(!pattern84.test(data0)){
 validate116.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z_]{1,50}[.][a-z_]{1,49}$\""}];
 return false;
 }
@@ -7774,11 +7774,11 @@ validate116.errors = vErrors;
 return errors === 0;
 }
 
-const schema205 = {"description":"Data of entries about issues and pull requests.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"$ref":"spec://protocol/#/$defs/GithubNumber"}},"required":["owner","repository","number"]};
-const schema206 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
-const schema207 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
-const schema208 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
-const pattern89 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
+const schema207 = {"description":"Data of entries about issues and pull requests.","type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"repository":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"number":{"$ref":"spec://protocol/#/$defs/GithubNumber"}},"required":["owner","repository","number"]};
+const schema208 = {"description":"Owner of a repository at GitHub: a user or an organization.","type":"string","minLength":1,"maxLength":100,"pattern":"^[A-Za-z0-9][A-Za-z0-9_-]*$"};
+const schema209 = {"description":"Name of a repository at GitHub.","type":"string","minLength":1,"maxLength":100,"pattern":"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"};
+const schema210 = {"description":"Number of an issue or pull request within its repository.","type":"integer","minimum":1};
+const pattern91 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
 
 function validate122(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7807,7 +7807,7 @@ validate122.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://pro
 return false;
 }
 else {
-if(!pattern80.test(data0)){
+if(!pattern82.test(data0)){
 validate122.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -7841,7 +7841,7 @@ validate122.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec:
 return false;
 }
 else {
-if(!pattern89.test(data1)){
+if(!pattern91.test(data1)){
 validate122.errors = [{instancePath:instancePath+"/repository",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!\\.\\.?$)[A-Za-z0-9._-]+$\""}];
 return false;
 }
@@ -7893,7 +7893,7 @@ validate122.errors = vErrors;
 return errors === 0;
 }
 
-const schema213 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
+const schema215 = {"description":"Data of entries about runs.","type":"object","properties":{"runId":{"$ref":"spec://protocol/#/$defs/AutomationRunId"}},"required":["runId"]};
 
 function validate126(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7936,8 +7936,8 @@ validate126.errors = vErrors;
 return errors === 0;
 }
 
-const schema218 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"]};
-const schema219 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
+const schema220 = {"description":"Request body for an export.","type":"object","properties":{"what":{"$ref":"spec://protocol/#/$defs/ExportExtent"},"sessionId":{"description":"The session to export. Required if `what` is `session`, and not allowed otherwise.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["what"]};
+const schema221 = {"description":"Extent of an export.","type":"string","enum":["tenant","sessions","session"]};
 
 function validate131(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -7958,7 +7958,7 @@ validate131.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://prot
 return false;
 }
 if(!(((data0 === "tenant") || (data0 === "sessions")) || (data0 === "session"))){
-validate131.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema219.enum},message:"must be equal to one of the allowed values"}];
+validate131.errors = [{instancePath:instancePath+"/what",schemaPath:"spec://protocol/#/$defs/ExportExtent/enum",keyword:"enum",params:{allowedValues: schema221.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -8003,7 +8003,7 @@ validate131.errors = vErrors;
 return errors === 0;
 }
 
-const schema221 = {"description":"Data of entries about completed exports and imports.","type":"object","properties":{"errors":{"description":"Number of problems with the severity `error`.","$ref":"spec://protocol/#/$defs/Count"}},"required":["errors"]};
+const schema223 = {"description":"Data of entries about completed exports and imports.","type":"object","properties":{"errors":{"description":"Number of problems with the severity `error`.","$ref":"spec://protocol/#/$defs/Count"}},"required":["errors"]};
 
 function validate133(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -8051,7 +8051,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
+if((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data["session.created"] === undefined) && (missing0 = "session.created")) || ((data["session.imported"] === undefined) && (missing0 = "session.imported"))) || ((data["session.updated"] === undefined) && (missing0 = "session.updated"))) || ((data["session.archived"] === undefined) && (missing0 = "session.archived"))) || ((data["session.unarchived"] === undefined) && (missing0 = "session.unarchived"))) || ((data["session.deleted"] === undefined) && (missing0 = "session.deleted"))) || ((data["session.rewound"] === undefined) && (missing0 = "session.rewound"))) || ((data["session.file_restored"] === undefined) && (missing0 = "session.file_restored"))) || ((data["session.file_saved"] === undefined) && (missing0 = "session.file_saved"))) || ((data["session.committed"] === undefined) && (missing0 = "session.committed"))) || ((data["session.delivered"] === undefined) && (missing0 = "session.delivered"))) || ((data["session.settings_changed"] === undefined) && (missing0 = "session.settings_changed"))) || ((data["session.queue_changed"] === undefined) && (missing0 = "session.queue_changed"))) || ((data["turn.started"] === undefined) && (missing0 = "turn.started"))) || ((data["turn.steered"] === undefined) && (missing0 = "turn.steered"))) || ((data["turn.completed"] === undefined) && (missing0 = "turn.completed"))) || ((data["turn.stopped"] === undefined) && (missing0 = "turn.stopped"))) || ((data["turn.withdrawn"] === undefined) && (missing0 = "turn.withdrawn"))) || ((data["turn.failed"] === undefined) && (missing0 = "turn.failed"))) || ((data["question.asked"] === undefined) && (missing0 = "question.asked"))) || ((data["question.answered"] === undefined) && (missing0 = "question.answered"))) || ((data["permission.asked"] === undefined) && (missing0 = "permission.asked"))) || ((data["permission.answered"] === undefined) && (missing0 = "permission.answered"))) || ((data["member.joined"] === undefined) && (missing0 = "member.joined"))) || ((data["member.added"] === undefined) && (missing0 = "member.added"))) || ((data["member.role_changed"] === undefined) && (missing0 = "member.role_changed"))) || ((data["member.email_changed"] === undefined) && (missing0 = "member.email_changed"))) || ((data["member.removed"] === undefined) && (missing0 = "member.removed"))) || ((data["member.signed_in"] === undefined) && (missing0 = "member.signed_in"))) || ((data["member.signed_out"] === undefined) && (missing0 = "member.signed_out"))) || ((data["member.sign_in_failed"] === undefined) && (missing0 = "member.sign_in_failed"))) || ((data["member.password_changed"] === undefined) && (missing0 = "member.password_changed"))) || ((data["member.passkey_added"] === undefined) && (missing0 = "member.passkey_added"))) || ((data["member.passkey_removed"] === undefined) && (missing0 = "member.passkey_removed"))) || ((data["member.two_factor_enabled"] === undefined) && (missing0 = "member.two_factor_enabled"))) || ((data["member.two_factor_disabled"] === undefined) && (missing0 = "member.two_factor_disabled"))) || ((data["invitation.created"] === undefined) && (missing0 = "invitation.created"))) || ((data["invitation.accepted"] === undefined) && (missing0 = "invitation.accepted"))) || ((data["invitation.deleted"] === undefined) && (missing0 = "invitation.deleted"))) || ((data["setting.changed"] === undefined) && (missing0 = "setting.changed"))) || ((data["setting.deleted"] === undefined) && (missing0 = "setting.deleted"))) || ((data["project.changed"] === undefined) && (missing0 = "project.changed"))) || ((data["project.deleted"] === undefined) && (missing0 = "project.deleted"))) || ((data["skill.changed"] === undefined) && (missing0 = "skill.changed"))) || ((data["skill.deleted"] === undefined) && (missing0 = "skill.deleted"))) || ((data["device.changed"] === undefined) && (missing0 = "device.changed"))) || ((data["device.deleted"] === undefined) && (missing0 = "device.deleted"))) || ((data["configuration.changed"] === undefined) && (missing0 = "configuration.changed"))) || ((data["configuration.deleted"] === undefined) && (missing0 = "configuration.deleted"))) || ((data["configuration.skipped"] === undefined) && (missing0 = "configuration.skipped"))) || ((data["file.uploaded"] === undefined) && (missing0 = "file.uploaded"))) || ((data["file.deleted"] === undefined) && (missing0 = "file.deleted"))) || ((data["file.restored"] === undefined) && (missing0 = "file.restored"))) || ((data["file.purged"] === undefined) && (missing0 = "file.purged"))) || ((data["file.signed"] === undefined) && (missing0 = "file.signed"))) || ((data["credits.spent"] === undefined) && (missing0 = "credits.spent"))) || ((data["access.denied"] === undefined) && (missing0 = "access.denied"))) || ((data["notification.created"] === undefined) && (missing0 = "notification.created"))) || ((data["notification.read"] === undefined) && (missing0 = "notification.read"))) || ((data["notification.all_read"] === undefined) && (missing0 = "notification.all_read"))) || ((data["notification.closed"] === undefined) && (missing0 = "notification.closed"))) || ((data["session.process_started"] === undefined) && (missing0 = "session.process_started"))) || ((data["session.process_removed"] === undefined) && (missing0 = "session.process_removed"))) || ((data["repository.created"] === undefined) && (missing0 = "repository.created"))) || ((data["repository.changed"] === undefined) && (missing0 = "repository.changed"))) || ((data["repository.deleted"] === undefined) && (missing0 = "repository.deleted"))) || ((data["pull_request.proposed"] === undefined) && (missing0 = "pull_request.proposed"))) || ((data["agent.changed"] === undefined) && (missing0 = "agent.changed"))) || ((data["agent.deleted"] === undefined) && (missing0 = "agent.deleted"))) || ((data["mcp_server.changed"] === undefined) && (missing0 = "mcp_server.changed"))) || ((data["mcp_server.deleted"] === undefined) && (missing0 = "mcp_server.deleted"))) || ((data["room.changed"] === undefined) && (missing0 = "room.changed"))) || ((data["room.deleted"] === undefined) && (missing0 = "room.deleted"))) || ((data["api_key.created"] === undefined) && (missing0 = "api_key.created"))) || ((data["api_key.changed"] === undefined) && (missing0 = "api_key.changed"))) || ((data["api_key.rotated"] === undefined) && (missing0 = "api_key.rotated"))) || ((data["api_key.deleted"] === undefined) && (missing0 = "api_key.deleted"))) || ((data["role.created"] === undefined) && (missing0 = "role.created"))) || ((data["role.changed"] === undefined) && (missing0 = "role.changed"))) || ((data["role.deleted"] === undefined) && (missing0 = "role.deleted"))) || ((data["job.dead"] === undefined) && (missing0 = "job.dead"))) || ((data["job.cancelled"] === undefined) && (missing0 = "job.cancelled"))) || ((data["job.retried"] === undefined) && (missing0 = "job.retried"))) || ((data["sign_in_provider.created"] === undefined) && (missing0 = "sign_in_provider.created"))) || ((data["sign_in_provider.changed"] === undefined) && (missing0 = "sign_in_provider.changed"))) || ((data["sign_in_provider.deleted"] === undefined) && (missing0 = "sign_in_provider.deleted"))) || ((data["credential.changed"] === undefined) && (missing0 = "credential.changed"))) || ((data["credential.deleted"] === undefined) && (missing0 = "credential.deleted"))) || ((data["credential.key_rotated"] === undefined) && (missing0 = "credential.key_rotated"))) || ((data["personal_credential.changed"] === undefined) && (missing0 = "personal_credential.changed"))) || ((data["personal_credential.deleted"] === undefined) && (missing0 = "personal_credential.deleted"))) || ((data["personal_sign_in.started"] === undefined) && (missing0 = "personal_sign_in.started"))) || ((data["personal_sign_in.created"] === undefined) && (missing0 = "personal_sign_in.created"))) || ((data["personal_sign_in.deleted"] === undefined) && (missing0 = "personal_sign_in.deleted"))) || ((data["integration.connected"] === undefined) && (missing0 = "integration.connected"))) || ((data["integration.changed"] === undefined) && (missing0 = "integration.changed"))) || ((data["integration.disconnected"] === undefined) && (missing0 = "integration.disconnected"))) || ((data["issue.created"] === undefined) && (missing0 = "issue.created"))) || ((data["comment.created"] === undefined) && (missing0 = "comment.created"))) || ((data["pull_request.created"] === undefined) && (missing0 = "pull_request.created"))) || ((data["webhook.created"] === undefined) && (missing0 = "webhook.created"))) || ((data["webhook.changed"] === undefined) && (missing0 = "webhook.changed"))) || ((data["webhook.rotated"] === undefined) && (missing0 = "webhook.rotated"))) || ((data["webhook.disabled"] === undefined) && (missing0 = "webhook.disabled"))) || ((data["webhook.tested"] === undefined) && (missing0 = "webhook.tested"))) || ((data["webhook.deleted"] === undefined) && (missing0 = "webhook.deleted"))) || ((data["credits.granted"] === undefined) && (missing0 = "credits.granted"))) || ((data["budget.changed"] === undefined) && (missing0 = "budget.changed"))) || ((data["budget.exceeded"] === undefined) && (missing0 = "budget.exceeded"))) || ((data["automation.created"] === undefined) && (missing0 = "automation.created"))) || ((data["automation.changed"] === undefined) && (missing0 = "automation.changed"))) || ((data["automation.paused"] === undefined) && (missing0 = "automation.paused"))) || ((data["automation.resumed"] === undefined) && (missing0 = "automation.resumed"))) || ((data["automation.deleted"] === undefined) && (missing0 = "automation.deleted"))) || ((data["automation_run.created"] === undefined) && (missing0 = "automation_run.created"))) || ((data["automation_run.started"] === undefined) && (missing0 = "automation_run.started"))) || ((data["automation_run.waiting"] === undefined) && (missing0 = "automation_run.waiting"))) || ((data["automation_run.decided"] === undefined) && (missing0 = "automation_run.decided"))) || ((data["automation_run.succeeded"] === undefined) && (missing0 = "automation_run.succeeded"))) || ((data["automation_run.failed"] === undefined) && (missing0 = "automation_run.failed"))) || ((data["automation_run.cancelled"] === undefined) && (missing0 = "automation_run.cancelled"))) || ((data["export.created"] === undefined) && (missing0 = "export.created"))) || ((data["export.completed"] === undefined) && (missing0 = "export.completed"))) || ((data["export.failed"] === undefined) && (missing0 = "export.failed"))) || ((data["import.created"] === undefined) && (missing0 = "import.created"))) || ((data["import.completed"] === undefined) && (missing0 = "import.completed"))) || ((data["import.failed"] === undefined) && (missing0 = "import.failed"))){
 validate85.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -10434,33 +10434,137 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["mcp_server.changed"] !== undefined){
-let data122 = data["mcp_server.changed"];
+if(data["agent.changed"] !== undefined){
+let data122 = data["agent.changed"];
 const _errs266 = errors;
 if(errors === _errs266){
 if(data122 && typeof data122 == "object" && !Array.isArray(data122)){
 let missing29;
-if((data122.name === undefined) && (missing29 = "name")){
-validate85.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
+if((data122.agentType === undefined) && (missing29 = "agentType")){
+validate85.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/required",keyword:"required",params:{missingProperty: missing29},message:"must have required property '"+missing29+"'"}];
 return false;
 }
 else {
-if(data122.name !== undefined){
-let data123 = data122.name;
+if(data122.agentType !== undefined){
+let data123 = data122.agentType;
 const _errs269 = errors;
 if(errors === _errs269){
 if(typeof data123 === "string"){
 if(data123.length > 64 && func2(data123) > 64){
-validate85.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+validate85.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data123.length < 1){
+validate85.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern1.test(data123)){
+validate85.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate85.errors = [{instancePath:instancePath+"/agent.changed/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate85.errors = [{instancePath:instancePath+"/agent.changed",schemaPath:"#/properties/agent.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs266 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["agent.deleted"] !== undefined){
+let data124 = data["agent.deleted"];
+const _errs271 = errors;
+if(errors === _errs271){
+if(data124 && typeof data124 == "object" && !Array.isArray(data124)){
+let missing30;
+if((data124.agentType === undefined) && (missing30 = "agentType")){
+validate85.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
+return false;
+}
+else {
+if(data124.agentType !== undefined){
+let data125 = data124.agentType;
+const _errs274 = errors;
+if(errors === _errs274){
+if(typeof data125 === "string"){
+if(data125.length > 64 && func2(data125) > 64){
+validate85.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data125.length < 1){
+validate85.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern1.test(data125)){
+validate85.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate85.errors = [{instancePath:instancePath+"/agent.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+}
+else {
+validate85.errors = [{instancePath:instancePath+"/agent.deleted",schemaPath:"#/properties/agent.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs271 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["mcp_server.changed"] !== undefined){
+let data126 = data["mcp_server.changed"];
+const _errs276 = errors;
+if(errors === _errs276){
+if(data126 && typeof data126 == "object" && !Array.isArray(data126)){
+let missing31;
+if((data126.name === undefined) && (missing31 = "name")){
+validate85.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath:"#/properties/mcp_server.changed/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
+return false;
+}
+else {
+if(data126.name !== undefined){
+let data127 = data126.name;
+const _errs279 = errors;
+if(errors === _errs279){
+if(typeof data127 === "string"){
+if(data127.length > 64 && func2(data127) > 64){
+validate85.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data127.length < 1){
 validate85.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern80.test(data123)){
+if(!pattern82.test(data127)){
 validate85.errors = [{instancePath:instancePath+"/mcp_server.changed/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -10480,39 +10584,39 @@ validate85.errors = [{instancePath:instancePath+"/mcp_server.changed",schemaPath
 return false;
 }
 }
-var valid0 = _errs266 === errors;
+var valid0 = _errs276 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["mcp_server.deleted"] !== undefined){
-let data124 = data["mcp_server.deleted"];
-const _errs271 = errors;
-if(errors === _errs271){
-if(data124 && typeof data124 == "object" && !Array.isArray(data124)){
-let missing30;
-if((data124.name === undefined) && (missing30 = "name")){
-validate85.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing30},message:"must have required property '"+missing30+"'"}];
+let data128 = data["mcp_server.deleted"];
+const _errs281 = errors;
+if(errors === _errs281){
+if(data128 && typeof data128 == "object" && !Array.isArray(data128)){
+let missing32;
+if((data128.name === undefined) && (missing32 = "name")){
+validate85.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath:"#/properties/mcp_server.deleted/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
 return false;
 }
 else {
-if(data124.name !== undefined){
-let data125 = data124.name;
-const _errs274 = errors;
-if(errors === _errs274){
-if(typeof data125 === "string"){
-if(data125.length > 64 && func2(data125) > 64){
+if(data128.name !== undefined){
+let data129 = data128.name;
+const _errs284 = errors;
+if(errors === _errs284){
+if(typeof data129 === "string"){
+if(data129.length > 64 && func2(data129) > 64){
 validate85.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data125.length < 1){
+if(data129.length < 1){
 validate85.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern80.test(data125)){
+if(!pattern82.test(data129)){
 validate85.errors = [{instancePath:instancePath+"/mcp_server.deleted/name",schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
@@ -10532,104 +10636,17 @@ validate85.errors = [{instancePath:instancePath+"/mcp_server.deleted",schemaPath
 return false;
 }
 }
-var valid0 = _errs271 === errors;
+var valid0 = _errs281 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["room.changed"] !== undefined){
-const _errs276 = errors;
+const _errs286 = errors;
 if(!(validate100(data["room.changed"], {instancePath:instancePath+"/room.changed",parentData:data,parentDataProperty:"room.changed",rootData}))){
 vErrors = vErrors === null ? validate100.errors : vErrors.concat(validate100.errors);
 errors = vErrors.length;
-}
-var valid0 = _errs276 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["room.deleted"] !== undefined){
-const _errs277 = errors;
-if(!(validate100(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
-vErrors = vErrors === null ? validate100.errors : vErrors.concat(validate100.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs277 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.created"] !== undefined){
-let data128 = data["api_key.created"];
-const _errs278 = errors;
-if(errors === _errs278){
-if(!(data128 && typeof data128 == "object" && !Array.isArray(data128))){
-validate85.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs278 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.changed"] !== undefined){
-let data129 = data["api_key.changed"];
-const _errs280 = errors;
-if(errors === _errs280){
-if(!(data129 && typeof data129 == "object" && !Array.isArray(data129))){
-validate85.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs280 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.rotated"] !== undefined){
-let data130 = data["api_key.rotated"];
-const _errs282 = errors;
-if(errors === _errs282){
-if(!(data130 && typeof data130 == "object" && !Array.isArray(data130))){
-validate85.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs282 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["api_key.deleted"] !== undefined){
-let data131 = data["api_key.deleted"];
-const _errs284 = errors;
-if(errors === _errs284){
-if(!(data131 && typeof data131 == "object" && !Array.isArray(data131))){
-validate85.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs284 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["role.created"] !== undefined){
-let data132 = data["role.created"];
-const _errs286 = errors;
-if(errors === _errs286){
-if(!(data132 && typeof data132 == "object" && !Array.isArray(data132))){
-validate85.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
 }
 var valid0 = _errs286 === errors;
 }
@@ -10637,12 +10654,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.changed"] !== undefined){
-let data133 = data["role.changed"];
+if(data["room.deleted"] !== undefined){
+const _errs287 = errors;
+if(!(validate100(data["room.deleted"], {instancePath:instancePath+"/room.deleted",parentData:data,parentDataProperty:"room.deleted",rootData}))){
+vErrors = vErrors === null ? validate100.errors : vErrors.concat(validate100.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs287 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["api_key.created"] !== undefined){
+let data132 = data["api_key.created"];
 const _errs288 = errors;
 if(errors === _errs288){
-if(!(data133 && typeof data133 == "object" && !Array.isArray(data133))){
-validate85.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data132 && typeof data132 == "object" && !Array.isArray(data132))){
+validate85.errors = [{instancePath:instancePath+"/api_key.created",schemaPath:"#/properties/api_key.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10652,12 +10681,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["role.deleted"] !== undefined){
-let data134 = data["role.deleted"];
+if(data["api_key.changed"] !== undefined){
+let data133 = data["api_key.changed"];
 const _errs290 = errors;
 if(errors === _errs290){
-if(!(data134 && typeof data134 == "object" && !Array.isArray(data134))){
-validate85.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data133 && typeof data133 == "object" && !Array.isArray(data133))){
+validate85.errors = [{instancePath:instancePath+"/api_key.changed",schemaPath:"#/properties/api_key.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -10667,11 +10696,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.dead"] !== undefined){
+if(data["api_key.rotated"] !== undefined){
+let data134 = data["api_key.rotated"];
 const _errs292 = errors;
-if(!(validate116(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
-vErrors = vErrors === null ? validate116.errors : vErrors.concat(validate116.errors);
-errors = vErrors.length;
+if(errors === _errs292){
+if(!(data134 && typeof data134 == "object" && !Array.isArray(data134))){
+validate85.errors = [{instancePath:instancePath+"/api_key.rotated",schemaPath:"#/properties/api_key.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs292 === errors;
 }
@@ -10679,23 +10711,14 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["job.cancelled"] !== undefined){
-const _errs293 = errors;
-if(!(validate116(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
-vErrors = vErrors === null ? validate116.errors : vErrors.concat(validate116.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs293 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["job.retried"] !== undefined){
+if(data["api_key.deleted"] !== undefined){
+let data135 = data["api_key.deleted"];
 const _errs294 = errors;
-if(!(validate116(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
-vErrors = vErrors === null ? validate116.errors : vErrors.concat(validate116.errors);
-errors = vErrors.length;
+if(errors === _errs294){
+if(!(data135 && typeof data135 == "object" && !Array.isArray(data135))){
+validate85.errors = [{instancePath:instancePath+"/api_key.deleted",schemaPath:"#/properties/api_key.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs294 === errors;
 }
@@ -10703,67 +10726,55 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.created"] !== undefined){
-let data138 = data["sign_in_provider.created"];
-const _errs295 = errors;
-if(errors === _errs295){
+if(data["role.created"] !== undefined){
+let data136 = data["role.created"];
+const _errs296 = errors;
+if(errors === _errs296){
+if(!(data136 && typeof data136 == "object" && !Array.isArray(data136))){
+validate85.errors = [{instancePath:instancePath+"/role.created",schemaPath:"#/properties/role.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs296 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["role.changed"] !== undefined){
+let data137 = data["role.changed"];
+const _errs298 = errors;
+if(errors === _errs298){
+if(!(data137 && typeof data137 == "object" && !Array.isArray(data137))){
+validate85.errors = [{instancePath:instancePath+"/role.changed",schemaPath:"#/properties/role.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs298 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["role.deleted"] !== undefined){
+let data138 = data["role.deleted"];
+const _errs300 = errors;
+if(errors === _errs300){
 if(!(data138 && typeof data138 == "object" && !Array.isArray(data138))){
-validate85.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate85.errors = [{instancePath:instancePath+"/role.deleted",schemaPath:"#/properties/role.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs295 === errors;
+var valid0 = _errs300 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["sign_in_provider.changed"] !== undefined){
-let data139 = data["sign_in_provider.changed"];
-const _errs297 = errors;
-if(errors === _errs297){
-if(!(data139 && typeof data139 == "object" && !Array.isArray(data139))){
-validate85.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs297 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["sign_in_provider.deleted"] !== undefined){
-let data140 = data["sign_in_provider.deleted"];
-const _errs299 = errors;
-if(errors === _errs299){
-if(!(data140 && typeof data140 == "object" && !Array.isArray(data140))){
-validate85.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs299 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.changed"] !== undefined){
-const _errs301 = errors;
-if(!(validate100(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
-vErrors = vErrors === null ? validate100.errors : vErrors.concat(validate100.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs301 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["credential.deleted"] !== undefined){
+if(data["job.dead"] !== undefined){
 const _errs302 = errors;
-if(!(validate100(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
-vErrors = vErrors === null ? validate100.errors : vErrors.concat(validate100.errors);
+if(!(validate116(data["job.dead"], {instancePath:instancePath+"/job.dead",parentData:data,parentDataProperty:"job.dead",rootData}))){
+vErrors = vErrors === null ? validate116.errors : vErrors.concat(validate116.errors);
 errors = vErrors.length;
 }
 var valid0 = _errs302 === errors;
@@ -10772,29 +10783,122 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["credential.key_rotated"] !== undefined){
-let data143 = data["credential.key_rotated"];
+if(data["job.cancelled"] !== undefined){
 const _errs303 = errors;
-if(errors === _errs303){
-if(data143 && typeof data143 == "object" && !Array.isArray(data143)){
-let missing31;
-if(((data143.keyId === undefined) && (missing31 = "keyId")) || ((data143.count === undefined) && (missing31 = "count"))){
-validate85.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing31},message:"must have required property '"+missing31+"'"}];
+if(!(validate116(data["job.cancelled"], {instancePath:instancePath+"/job.cancelled",parentData:data,parentDataProperty:"job.cancelled",rootData}))){
+vErrors = vErrors === null ? validate116.errors : vErrors.concat(validate116.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs303 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["job.retried"] !== undefined){
+const _errs304 = errors;
+if(!(validate116(data["job.retried"], {instancePath:instancePath+"/job.retried",parentData:data,parentDataProperty:"job.retried",rootData}))){
+vErrors = vErrors === null ? validate116.errors : vErrors.concat(validate116.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs304 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.created"] !== undefined){
+let data142 = data["sign_in_provider.created"];
+const _errs305 = errors;
+if(errors === _errs305){
+if(!(data142 && typeof data142 == "object" && !Array.isArray(data142))){
+validate85.errors = [{instancePath:instancePath+"/sign_in_provider.created",schemaPath:"#/properties/sign_in_provider.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs305 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.changed"] !== undefined){
+let data143 = data["sign_in_provider.changed"];
+const _errs307 = errors;
+if(errors === _errs307){
+if(!(data143 && typeof data143 == "object" && !Array.isArray(data143))){
+validate85.errors = [{instancePath:instancePath+"/sign_in_provider.changed",schemaPath:"#/properties/sign_in_provider.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs307 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["sign_in_provider.deleted"] !== undefined){
+let data144 = data["sign_in_provider.deleted"];
+const _errs309 = errors;
+if(errors === _errs309){
+if(!(data144 && typeof data144 == "object" && !Array.isArray(data144))){
+validate85.errors = [{instancePath:instancePath+"/sign_in_provider.deleted",schemaPath:"#/properties/sign_in_provider.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs309 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.changed"] !== undefined){
+const _errs311 = errors;
+if(!(validate100(data["credential.changed"], {instancePath:instancePath+"/credential.changed",parentData:data,parentDataProperty:"credential.changed",rootData}))){
+vErrors = vErrors === null ? validate100.errors : vErrors.concat(validate100.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs311 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.deleted"] !== undefined){
+const _errs312 = errors;
+if(!(validate100(data["credential.deleted"], {instancePath:instancePath+"/credential.deleted",parentData:data,parentDataProperty:"credential.deleted",rootData}))){
+vErrors = vErrors === null ? validate100.errors : vErrors.concat(validate100.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs312 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["credential.key_rotated"] !== undefined){
+let data147 = data["credential.key_rotated"];
+const _errs313 = errors;
+if(errors === _errs313){
+if(data147 && typeof data147 == "object" && !Array.isArray(data147)){
+let missing33;
+if(((data147.keyId === undefined) && (missing33 = "keyId")) || ((data147.count === undefined) && (missing33 = "count"))){
+validate85.errors = [{instancePath:instancePath+"/credential.key_rotated",schemaPath:"#/properties/credential.key_rotated/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
 return false;
 }
 else {
-if(data143.keyId !== undefined){
-let data144 = data143.keyId;
-const _errs305 = errors;
-const _errs306 = errors;
-if(errors === _errs306){
-if(typeof data144 === "string"){
-if(data144.length > 64 && func2(data144) > 64){
+if(data147.keyId !== undefined){
+let data148 = data147.keyId;
+const _errs315 = errors;
+const _errs316 = errors;
+if(errors === _errs316){
+if(typeof data148 === "string"){
+if(data148.length > 64 && func2(data148) > 64){
 validate85.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data144.length < 1){
+if(data148.length < 1){
 validate85.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",schemaPath:"spec://protocol/#/$defs/EncryptionKeyId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -10805,32 +10909,32 @@ validate85.errors = [{instancePath:instancePath+"/credential.key_rotated/keyId",
 return false;
 }
 }
-var valid75 = _errs305 === errors;
+var valid79 = _errs315 === errors;
 }
 else {
-var valid75 = true;
+var valid79 = true;
 }
-if(valid75){
-if(data143.count !== undefined){
-let data145 = data143.count;
-const _errs308 = errors;
-const _errs309 = errors;
-if(!(((typeof data145 == "number") && (!(data145 % 1) && !isNaN(data145))) && (isFinite(data145)))){
+if(valid79){
+if(data147.count !== undefined){
+let data149 = data147.count;
+const _errs318 = errors;
+const _errs319 = errors;
+if(!(((typeof data149 == "number") && (!(data149 % 1) && !isNaN(data149))) && (isFinite(data149)))){
 validate85.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs309){
-if((typeof data145 == "number") && (isFinite(data145))){
-if(data145 < 0 || isNaN(data145)){
+if(errors === _errs319){
+if((typeof data149 == "number") && (isFinite(data149))){
+if(data149 < 0 || isNaN(data149)){
 validate85.errors = [{instancePath:instancePath+"/credential.key_rotated/count",schemaPath:"spec://protocol/#/$defs/Count/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
-var valid75 = _errs308 === errors;
+var valid79 = _errs318 === errors;
 }
 else {
-var valid75 = true;
+var valid79 = true;
 }
 }
 }
@@ -10840,39 +10944,39 @@ validate85.errors = [{instancePath:instancePath+"/credential.key_rotated",schema
 return false;
 }
 }
-var valid0 = _errs303 === errors;
+var valid0 = _errs313 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.changed"] !== undefined){
-let data146 = data["personal_credential.changed"];
-const _errs311 = errors;
-if(errors === _errs311){
-if(data146 && typeof data146 == "object" && !Array.isArray(data146)){
-let missing32;
-if((data146.name === undefined) && (missing32 = "name")){
-validate85.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing32},message:"must have required property '"+missing32+"'"}];
+let data150 = data["personal_credential.changed"];
+const _errs321 = errors;
+if(errors === _errs321){
+if(data150 && typeof data150 == "object" && !Array.isArray(data150)){
+let missing34;
+if((data150.name === undefined) && (missing34 = "name")){
+validate85.errors = [{instancePath:instancePath+"/personal_credential.changed",schemaPath:"#/properties/personal_credential.changed/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
 return false;
 }
 else {
-if(data146.name !== undefined){
-let data147 = data146.name;
-const _errs314 = errors;
-if(errors === _errs314){
-if(typeof data147 === "string"){
-if(data147.length > 100 && func2(data147) > 100){
+if(data150.name !== undefined){
+let data151 = data150.name;
+const _errs324 = errors;
+if(errors === _errs324){
+if(typeof data151 === "string"){
+if(data151.length > 100 && func2(data151) > 100){
 validate85.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data147.length < 1){
+if(data151.length < 1){
 validate85.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data147)){
+if(!pattern25.test(data151)){
 validate85.errors = [{instancePath:instancePath+"/personal_credential.changed/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -10892,39 +10996,39 @@ validate85.errors = [{instancePath:instancePath+"/personal_credential.changed",s
 return false;
 }
 }
-var valid0 = _errs311 === errors;
+var valid0 = _errs321 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_credential.deleted"] !== undefined){
-let data148 = data["personal_credential.deleted"];
-const _errs316 = errors;
-if(errors === _errs316){
-if(data148 && typeof data148 == "object" && !Array.isArray(data148)){
-let missing33;
-if((data148.name === undefined) && (missing33 = "name")){
-validate85.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing33},message:"must have required property '"+missing33+"'"}];
+let data152 = data["personal_credential.deleted"];
+const _errs326 = errors;
+if(errors === _errs326){
+if(data152 && typeof data152 == "object" && !Array.isArray(data152)){
+let missing35;
+if((data152.name === undefined) && (missing35 = "name")){
+validate85.errors = [{instancePath:instancePath+"/personal_credential.deleted",schemaPath:"#/properties/personal_credential.deleted/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
 return false;
 }
 else {
-if(data148.name !== undefined){
-let data149 = data148.name;
-const _errs319 = errors;
-if(errors === _errs319){
-if(typeof data149 === "string"){
-if(data149.length > 100 && func2(data149) > 100){
+if(data152.name !== undefined){
+let data153 = data152.name;
+const _errs329 = errors;
+if(errors === _errs329){
+if(typeof data153 === "string"){
+if(data153.length > 100 && func2(data153) > 100){
 validate85.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data149.length < 1){
+if(data153.length < 1){
 validate85.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern25.test(data149)){
+if(!pattern25.test(data153)){
 validate85.errors = [{instancePath:instancePath+"/personal_credential.deleted/name",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
@@ -10944,39 +11048,39 @@ validate85.errors = [{instancePath:instancePath+"/personal_credential.deleted",s
 return false;
 }
 }
-var valid0 = _errs316 === errors;
+var valid0 = _errs326 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.started"] !== undefined){
-let data150 = data["personal_sign_in.started"];
-const _errs321 = errors;
-if(errors === _errs321){
-if(data150 && typeof data150 == "object" && !Array.isArray(data150)){
-let missing34;
-if((data150.agentType === undefined) && (missing34 = "agentType")){
-validate85.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing34},message:"must have required property '"+missing34+"'"}];
+let data154 = data["personal_sign_in.started"];
+const _errs331 = errors;
+if(errors === _errs331){
+if(data154 && typeof data154 == "object" && !Array.isArray(data154)){
+let missing36;
+if((data154.agentType === undefined) && (missing36 = "agentType")){
+validate85.errors = [{instancePath:instancePath+"/personal_sign_in.started",schemaPath:"#/properties/personal_sign_in.started/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
 return false;
 }
 else {
-if(data150.agentType !== undefined){
-let data151 = data150.agentType;
-const _errs324 = errors;
-if(errors === _errs324){
-if(typeof data151 === "string"){
-if(data151.length > 64 && func2(data151) > 64){
+if(data154.agentType !== undefined){
+let data155 = data154.agentType;
+const _errs334 = errors;
+if(errors === _errs334){
+if(typeof data155 === "string"){
+if(data155.length > 64 && func2(data155) > 64){
 validate85.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data151.length < 1){
+if(data155.length < 1){
 validate85.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern1.test(data151)){
+if(!pattern1.test(data155)){
 validate85.errors = [{instancePath:instancePath+"/personal_sign_in.started/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -10996,39 +11100,39 @@ validate85.errors = [{instancePath:instancePath+"/personal_sign_in.started",sche
 return false;
 }
 }
-var valid0 = _errs321 === errors;
+var valid0 = _errs331 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.created"] !== undefined){
-let data152 = data["personal_sign_in.created"];
-const _errs326 = errors;
-if(errors === _errs326){
-if(data152 && typeof data152 == "object" && !Array.isArray(data152)){
-let missing35;
-if((data152.agentType === undefined) && (missing35 = "agentType")){
-validate85.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing35},message:"must have required property '"+missing35+"'"}];
+let data156 = data["personal_sign_in.created"];
+const _errs336 = errors;
+if(errors === _errs336){
+if(data156 && typeof data156 == "object" && !Array.isArray(data156)){
+let missing37;
+if((data156.agentType === undefined) && (missing37 = "agentType")){
+validate85.errors = [{instancePath:instancePath+"/personal_sign_in.created",schemaPath:"#/properties/personal_sign_in.created/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
 return false;
 }
 else {
-if(data152.agentType !== undefined){
-let data153 = data152.agentType;
-const _errs329 = errors;
-if(errors === _errs329){
-if(typeof data153 === "string"){
-if(data153.length > 64 && func2(data153) > 64){
+if(data156.agentType !== undefined){
+let data157 = data156.agentType;
+const _errs339 = errors;
+if(errors === _errs339){
+if(typeof data157 === "string"){
+if(data157.length > 64 && func2(data157) > 64){
 validate85.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data153.length < 1){
+if(data157.length < 1){
 validate85.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern1.test(data153)){
+if(!pattern1.test(data157)){
 validate85.errors = [{instancePath:instancePath+"/personal_sign_in.created/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -11048,39 +11152,39 @@ validate85.errors = [{instancePath:instancePath+"/personal_sign_in.created",sche
 return false;
 }
 }
-var valid0 = _errs326 === errors;
+var valid0 = _errs336 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["personal_sign_in.deleted"] !== undefined){
-let data154 = data["personal_sign_in.deleted"];
-const _errs331 = errors;
-if(errors === _errs331){
-if(data154 && typeof data154 == "object" && !Array.isArray(data154)){
-let missing36;
-if((data154.agentType === undefined) && (missing36 = "agentType")){
-validate85.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing36},message:"must have required property '"+missing36+"'"}];
+let data158 = data["personal_sign_in.deleted"];
+const _errs341 = errors;
+if(errors === _errs341){
+if(data158 && typeof data158 == "object" && !Array.isArray(data158)){
+let missing38;
+if((data158.agentType === undefined) && (missing38 = "agentType")){
+validate85.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",schemaPath:"#/properties/personal_sign_in.deleted/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
 return false;
 }
 else {
-if(data154.agentType !== undefined){
-let data155 = data154.agentType;
-const _errs334 = errors;
-if(errors === _errs334){
-if(typeof data155 === "string"){
-if(data155.length > 64 && func2(data155) > 64){
+if(data158.agentType !== undefined){
+let data159 = data158.agentType;
+const _errs344 = errors;
+if(errors === _errs344){
+if(typeof data159 === "string"){
+if(data159.length > 64 && func2(data159) > 64){
 validate85.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data155.length < 1){
+if(data159.length < 1){
 validate85.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 else {
-if(!pattern1.test(data155)){
+if(!pattern1.test(data159)){
 validate85.errors = [{instancePath:instancePath+"/personal_sign_in.deleted/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
@@ -11100,178 +11204,178 @@ validate85.errors = [{instancePath:instancePath+"/personal_sign_in.deleted",sche
 return false;
 }
 }
-var valid0 = _errs331 === errors;
+var valid0 = _errs341 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.connected"] !== undefined){
-let data156 = data["integration.connected"];
-const _errs336 = errors;
-if(errors === _errs336){
-if(!(data156 && typeof data156 == "object" && !Array.isArray(data156))){
+let data160 = data["integration.connected"];
+const _errs346 = errors;
+if(errors === _errs346){
+if(!(data160 && typeof data160 == "object" && !Array.isArray(data160))){
 validate85.errors = [{instancePath:instancePath+"/integration.connected",schemaPath:"#/properties/integration.connected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs336 === errors;
+var valid0 = _errs346 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.changed"] !== undefined){
-let data157 = data["integration.changed"];
-const _errs338 = errors;
-if(errors === _errs338){
-if(!(data157 && typeof data157 == "object" && !Array.isArray(data157))){
+let data161 = data["integration.changed"];
+const _errs348 = errors;
+if(errors === _errs348){
+if(!(data161 && typeof data161 == "object" && !Array.isArray(data161))){
 validate85.errors = [{instancePath:instancePath+"/integration.changed",schemaPath:"#/properties/integration.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs338 === errors;
+var valid0 = _errs348 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["integration.disconnected"] !== undefined){
-let data158 = data["integration.disconnected"];
-const _errs340 = errors;
-if(errors === _errs340){
-if(!(data158 && typeof data158 == "object" && !Array.isArray(data158))){
+let data162 = data["integration.disconnected"];
+const _errs350 = errors;
+if(errors === _errs350){
+if(!(data162 && typeof data162 == "object" && !Array.isArray(data162))){
 validate85.errors = [{instancePath:instancePath+"/integration.disconnected",schemaPath:"#/properties/integration.disconnected/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs340 === errors;
+var valid0 = _errs350 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["issue.created"] !== undefined){
-const _errs342 = errors;
+const _errs352 = errors;
 if(!(validate122(data["issue.created"], {instancePath:instancePath+"/issue.created",parentData:data,parentDataProperty:"issue.created",rootData}))){
 vErrors = vErrors === null ? validate122.errors : vErrors.concat(validate122.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs342 === errors;
+var valid0 = _errs352 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["comment.created"] !== undefined){
-const _errs343 = errors;
+const _errs353 = errors;
 if(!(validate122(data["comment.created"], {instancePath:instancePath+"/comment.created",parentData:data,parentDataProperty:"comment.created",rootData}))){
 vErrors = vErrors === null ? validate122.errors : vErrors.concat(validate122.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs343 === errors;
+var valid0 = _errs353 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["pull_request.created"] !== undefined){
-const _errs344 = errors;
+const _errs354 = errors;
 if(!(validate122(data["pull_request.created"], {instancePath:instancePath+"/pull_request.created",parentData:data,parentDataProperty:"pull_request.created",rootData}))){
 vErrors = vErrors === null ? validate122.errors : vErrors.concat(validate122.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs344 === errors;
+var valid0 = _errs354 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.created"] !== undefined){
-let data162 = data["webhook.created"];
-const _errs345 = errors;
-if(errors === _errs345){
-if(!(data162 && typeof data162 == "object" && !Array.isArray(data162))){
+let data166 = data["webhook.created"];
+const _errs355 = errors;
+if(errors === _errs355){
+if(!(data166 && typeof data166 == "object" && !Array.isArray(data166))){
 validate85.errors = [{instancePath:instancePath+"/webhook.created",schemaPath:"#/properties/webhook.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs345 === errors;
+var valid0 = _errs355 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.changed"] !== undefined){
-let data163 = data["webhook.changed"];
-const _errs347 = errors;
-if(errors === _errs347){
-if(!(data163 && typeof data163 == "object" && !Array.isArray(data163))){
+let data167 = data["webhook.changed"];
+const _errs357 = errors;
+if(errors === _errs357){
+if(!(data167 && typeof data167 == "object" && !Array.isArray(data167))){
 validate85.errors = [{instancePath:instancePath+"/webhook.changed",schemaPath:"#/properties/webhook.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs347 === errors;
+var valid0 = _errs357 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.rotated"] !== undefined){
-let data164 = data["webhook.rotated"];
-const _errs349 = errors;
-if(errors === _errs349){
-if(!(data164 && typeof data164 == "object" && !Array.isArray(data164))){
+let data168 = data["webhook.rotated"];
+const _errs359 = errors;
+if(errors === _errs359){
+if(!(data168 && typeof data168 == "object" && !Array.isArray(data168))){
 validate85.errors = [{instancePath:instancePath+"/webhook.rotated",schemaPath:"#/properties/webhook.rotated/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs349 === errors;
+var valid0 = _errs359 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.disabled"] !== undefined){
-let data165 = data["webhook.disabled"];
-const _errs351 = errors;
-if(errors === _errs351){
-if(data165 && typeof data165 == "object" && !Array.isArray(data165)){
-let missing37;
-if(((data165.reason === undefined) && (missing37 = "reason")) || ((data165.owner === undefined) && (missing37 = "owner"))){
-validate85.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing37},message:"must have required property '"+missing37+"'"}];
+let data169 = data["webhook.disabled"];
+const _errs361 = errors;
+if(errors === _errs361){
+if(data169 && typeof data169 == "object" && !Array.isArray(data169)){
+let missing39;
+if(((data169.reason === undefined) && (missing39 = "reason")) || ((data169.owner === undefined) && (missing39 = "owner"))){
+validate85.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"#/properties/webhook.disabled/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
 return false;
 }
 else {
-if(data165.reason !== undefined){
-let data166 = data165.reason;
-const _errs353 = errors;
-if(typeof data166 !== "string"){
+if(data169.reason !== undefined){
+let data170 = data169.reason;
+const _errs363 = errors;
+if(typeof data170 !== "string"){
 validate85.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data166 === "gone") || (data166 === "failing"))){
+if(!((data170 === "gone") || (data170 === "failing"))){
 validate85.errors = [{instancePath:instancePath+"/webhook.disabled/reason",schemaPath:"#/properties/webhook.disabled/properties/reason/enum",keyword:"enum",params:{allowedValues: schema131.properties["webhook.disabled"].properties.reason.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid88 = _errs353 === errors;
+var valid92 = _errs363 === errors;
 }
 else {
-var valid88 = true;
+var valid92 = true;
 }
-if(valid88){
-if(data165.owner !== undefined){
-let data167 = data165.owner;
-const _errs355 = errors;
-const _errs356 = errors;
-if(errors === _errs356){
-if(typeof data167 === "string"){
-if(data167.length > 255 && func2(data167) > 255){
+if(valid92){
+if(data169.owner !== undefined){
+let data171 = data169.owner;
+const _errs365 = errors;
+const _errs366 = errors;
+if(errors === _errs366){
+if(typeof data171 === "string"){
+if(data171.length > 255 && func2(data171) > 255){
 validate85.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data167.length < 1){
+if(data171.length < 1){
 validate85.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -11282,10 +11386,10 @@ validate85.errors = [{instancePath:instancePath+"/webhook.disabled/owner",schema
 return false;
 }
 }
-var valid88 = _errs355 === errors;
+var valid92 = _errs365 === errors;
 }
 else {
-var valid88 = true;
+var valid92 = true;
 }
 }
 }
@@ -11295,59 +11399,59 @@ validate85.errors = [{instancePath:instancePath+"/webhook.disabled",schemaPath:"
 return false;
 }
 }
-var valid0 = _errs351 === errors;
+var valid0 = _errs361 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.tested"] !== undefined){
-let data168 = data["webhook.tested"];
-const _errs358 = errors;
-if(errors === _errs358){
-if(!(data168 && typeof data168 == "object" && !Array.isArray(data168))){
+let data172 = data["webhook.tested"];
+const _errs368 = errors;
+if(errors === _errs368){
+if(!(data172 && typeof data172 == "object" && !Array.isArray(data172))){
 validate85.errors = [{instancePath:instancePath+"/webhook.tested",schemaPath:"#/properties/webhook.tested/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs358 === errors;
+var valid0 = _errs368 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["webhook.deleted"] !== undefined){
-let data169 = data["webhook.deleted"];
-const _errs360 = errors;
-if(errors === _errs360){
-if(!(data169 && typeof data169 == "object" && !Array.isArray(data169))){
+let data173 = data["webhook.deleted"];
+const _errs370 = errors;
+if(errors === _errs370){
+if(!(data173 && typeof data173 == "object" && !Array.isArray(data173))){
 validate85.errors = [{instancePath:instancePath+"/webhook.deleted",schemaPath:"#/properties/webhook.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs360 === errors;
+var valid0 = _errs370 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["credits.granted"] !== undefined){
-let data170 = data["credits.granted"];
-const _errs362 = errors;
-if(errors === _errs362){
-if(data170 && typeof data170 == "object" && !Array.isArray(data170)){
-let missing38;
-if((data170.amount === undefined) && (missing38 = "amount")){
-validate85.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing38},message:"must have required property '"+missing38+"'"}];
+let data174 = data["credits.granted"];
+const _errs372 = errors;
+if(errors === _errs372){
+if(data174 && typeof data174 == "object" && !Array.isArray(data174)){
+let missing40;
+if((data174.amount === undefined) && (missing40 = "amount")){
+validate85.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#/properties/credits.granted/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
 return false;
 }
 else {
-if(data170.amount !== undefined){
-let data171 = data170.amount;
-const _errs365 = errors;
-if(errors === _errs365){
-if(typeof data171 === "string"){
-if(!pattern4.test(data171)){
+if(data174.amount !== undefined){
+let data175 = data174.amount;
+const _errs375 = errors;
+if(errors === _errs375){
+if(typeof data175 === "string"){
+if(!pattern4.test(data175)){
 validate85.errors = [{instancePath:instancePath+"/credits.granted/amount",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
@@ -11365,45 +11469,45 @@ validate85.errors = [{instancePath:instancePath+"/credits.granted",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs362 === errors;
+var valid0 = _errs372 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.changed"] !== undefined){
-let data172 = data["budget.changed"];
-const _errs367 = errors;
-if(errors === _errs367){
-if(!(data172 && typeof data172 == "object" && !Array.isArray(data172))){
+let data176 = data["budget.changed"];
+const _errs377 = errors;
+if(errors === _errs377){
+if(!(data176 && typeof data176 == "object" && !Array.isArray(data176))){
 validate85.errors = [{instancePath:instancePath+"/budget.changed",schemaPath:"#/properties/budget.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs367 === errors;
+var valid0 = _errs377 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["budget.exceeded"] !== undefined){
-let data173 = data["budget.exceeded"];
-const _errs369 = errors;
-if(errors === _errs369){
-if(data173 && typeof data173 == "object" && !Array.isArray(data173)){
-let missing39;
-if((data173.period === undefined) && (missing39 = "period")){
-validate85.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing39},message:"must have required property '"+missing39+"'"}];
+let data177 = data["budget.exceeded"];
+const _errs379 = errors;
+if(errors === _errs379){
+if(data177 && typeof data177 == "object" && !Array.isArray(data177)){
+let missing41;
+if((data177.period === undefined) && (missing41 = "period")){
+validate85.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#/properties/budget.exceeded/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
 return false;
 }
 else {
-if(data173.period !== undefined){
-let data174 = data173.period;
-if(typeof data174 !== "string"){
+if(data177.period !== undefined){
+let data178 = data177.period;
+if(typeof data178 !== "string"){
 validate85.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data174 === "day") || (data174 === "month"))){
+if(!((data178 === "day") || (data178 === "month"))){
 validate85.errors = [{instancePath:instancePath+"/budget.exceeded/period",schemaPath:"#/properties/budget.exceeded/properties/period/enum",keyword:"enum",params:{allowedValues: schema131.properties["budget.exceeded"].properties.period.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
@@ -11415,144 +11519,18 @@ validate85.errors = [{instancePath:instancePath+"/budget.exceeded",schemaPath:"#
 return false;
 }
 }
-var valid0 = _errs369 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.created"] !== undefined){
-let data175 = data["automation.created"];
-const _errs373 = errors;
-if(errors === _errs373){
-if(!(data175 && typeof data175 == "object" && !Array.isArray(data175))){
-validate85.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs373 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.changed"] !== undefined){
-let data176 = data["automation.changed"];
-const _errs375 = errors;
-if(errors === _errs375){
-if(!(data176 && typeof data176 == "object" && !Array.isArray(data176))){
-validate85.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs375 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.paused"] !== undefined){
-let data177 = data["automation.paused"];
-const _errs377 = errors;
-if(errors === _errs377){
-if(!(data177 && typeof data177 == "object" && !Array.isArray(data177))){
-validate85.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs377 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation.resumed"] !== undefined){
-let data178 = data["automation.resumed"];
-const _errs379 = errors;
-if(errors === _errs379){
-if(!(data178 && typeof data178 == "object" && !Array.isArray(data178))){
-validate85.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
 var valid0 = _errs379 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation.deleted"] !== undefined){
-let data179 = data["automation.deleted"];
-const _errs381 = errors;
-if(errors === _errs381){
-if(!(data179 && typeof data179 == "object" && !Array.isArray(data179))){
-validate85.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs381 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.created"] !== undefined){
-let data180 = data["automation_run.created"];
+if(data["automation.created"] !== undefined){
+let data179 = data["automation.created"];
 const _errs383 = errors;
 if(errors === _errs383){
-if(data180 && typeof data180 == "object" && !Array.isArray(data180)){
-let missing40;
-if(((data180.runId === undefined) && (missing40 = "runId")) || ((data180.cause === undefined) && (missing40 = "cause"))){
-validate85.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing40},message:"must have required property '"+missing40+"'"}];
-return false;
-}
-else {
-if(data180.runId !== undefined){
-let data181 = data180.runId;
-const _errs385 = errors;
-const _errs386 = errors;
-if(typeof data181 === "string"){
-func3(data181, data180, "runId");
-}
-if(errors === _errs386){
-if(typeof data181 === "string"){
-if(!pattern0.test(data181)){
-validate85.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate85.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid93 = _errs385 === errors;
-}
-else {
-var valid93 = true;
-}
-if(valid93){
-if(data180.cause !== undefined){
-let data182 = data180.cause;
-const _errs388 = errors;
-if(typeof data182 !== "string"){
-validate85.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if(!(((((data182 === "schedule") || (data182 === "interval")) || (data182 === "event")) || (data182 === "webhook")) || (data182 === "user"))){
-validate85.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema212.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid93 = _errs388 === errors;
-}
-else {
-var valid93 = true;
-}
-}
-}
-}
-else {
-validate85.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data179 && typeof data179 == "object" && !Array.isArray(data179))){
+validate85.errors = [{instancePath:instancePath+"/automation.created",schemaPath:"#/properties/automation.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11562,11 +11540,59 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.started"] !== undefined){
+if(data["automation.changed"] !== undefined){
+let data180 = data["automation.changed"];
+const _errs385 = errors;
+if(errors === _errs385){
+if(!(data180 && typeof data180 == "object" && !Array.isArray(data180))){
+validate85.errors = [{instancePath:instancePath+"/automation.changed",schemaPath:"#/properties/automation.changed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs385 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.paused"] !== undefined){
+let data181 = data["automation.paused"];
+const _errs387 = errors;
+if(errors === _errs387){
+if(!(data181 && typeof data181 == "object" && !Array.isArray(data181))){
+validate85.errors = [{instancePath:instancePath+"/automation.paused",schemaPath:"#/properties/automation.paused/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs387 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.resumed"] !== undefined){
+let data182 = data["automation.resumed"];
+const _errs389 = errors;
+if(errors === _errs389){
+if(!(data182 && typeof data182 == "object" && !Array.isArray(data182))){
+validate85.errors = [{instancePath:instancePath+"/automation.resumed",schemaPath:"#/properties/automation.resumed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs389 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation.deleted"] !== undefined){
+let data183 = data["automation.deleted"];
 const _errs391 = errors;
-if(!(validate126(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
-vErrors = vErrors === null ? validate126.errors : vErrors.concat(validate126.errors);
-errors = vErrors.length;
+if(errors === _errs391){
+if(!(data183 && typeof data183 == "object" && !Array.isArray(data183))){
+validate85.errors = [{instancePath:instancePath+"/automation.deleted",schemaPath:"#/properties/automation.deleted/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
 }
 var valid0 = _errs391 === errors;
 }
@@ -11574,70 +11600,63 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["automation_run.waiting"] !== undefined){
-const _errs392 = errors;
-if(!(validate126(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
-vErrors = vErrors === null ? validate126.errors : vErrors.concat(validate126.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs392 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.decided"] !== undefined){
-let data185 = data["automation_run.decided"];
+if(data["automation_run.created"] !== undefined){
+let data184 = data["automation_run.created"];
 const _errs393 = errors;
 if(errors === _errs393){
-if(data185 && typeof data185 == "object" && !Array.isArray(data185)){
-let missing41;
-if(((data185.runId === undefined) && (missing41 = "runId")) || ((data185.approved === undefined) && (missing41 = "approved"))){
-validate85.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing41},message:"must have required property '"+missing41+"'"}];
+if(data184 && typeof data184 == "object" && !Array.isArray(data184)){
+let missing42;
+if(((data184.runId === undefined) && (missing42 = "runId")) || ((data184.cause === undefined) && (missing42 = "cause"))){
+validate85.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
 return false;
 }
 else {
-if(data185.runId !== undefined){
-let data186 = data185.runId;
+if(data184.runId !== undefined){
+let data185 = data184.runId;
 const _errs395 = errors;
 const _errs396 = errors;
-if(typeof data186 === "string"){
-func3(data186, data185, "runId");
+if(typeof data185 === "string"){
+func3(data185, data184, "runId");
 }
 if(errors === _errs396){
-if(typeof data186 === "string"){
-if(!pattern0.test(data186)){
-validate85.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+if(typeof data185 === "string"){
+if(!pattern0.test(data185)){
+validate85.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
 else {
-validate85.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate85.errors = [{instancePath:instancePath+"/automation_run.created/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
-var valid96 = _errs395 === errors;
+var valid97 = _errs395 === errors;
 }
 else {
-var valid96 = true;
+var valid97 = true;
 }
-if(valid96){
-if(data185.approved !== undefined){
+if(valid97){
+if(data184.cause !== undefined){
+let data186 = data184.cause;
 const _errs398 = errors;
-if(typeof data185.approved !== "boolean"){
-validate85.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+if(typeof data186 !== "string"){
+validate85.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-var valid96 = _errs398 === errors;
+if(!(((((data186 === "schedule") || (data186 === "interval")) || (data186 === "event")) || (data186 === "webhook")) || (data186 === "user"))){
+validate85.errors = [{instancePath:instancePath+"/automation_run.created/cause",schemaPath:"spec://protocol/#/$defs/RunCause/enum",keyword:"enum",params:{allowedValues: schema214.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid97 = _errs398 === errors;
 }
 else {
-var valid96 = true;
+var valid97 = true;
 }
 }
 }
 }
 else {
-validate85.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate85.errors = [{instancePath:instancePath+"/automation_run.created",schemaPath:"#/properties/automation_run.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11647,39 +11666,124 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data["automation_run.started"] !== undefined){
+const _errs401 = errors;
+if(!(validate126(data["automation_run.started"], {instancePath:instancePath+"/automation_run.started",parentData:data,parentDataProperty:"automation_run.started",rootData}))){
+vErrors = vErrors === null ? validate126.errors : vErrors.concat(validate126.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs401 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.waiting"] !== undefined){
+const _errs402 = errors;
+if(!(validate126(data["automation_run.waiting"], {instancePath:instancePath+"/automation_run.waiting",parentData:data,parentDataProperty:"automation_run.waiting",rootData}))){
+vErrors = vErrors === null ? validate126.errors : vErrors.concat(validate126.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs402 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["automation_run.decided"] !== undefined){
+let data189 = data["automation_run.decided"];
+const _errs403 = errors;
+if(errors === _errs403){
+if(data189 && typeof data189 == "object" && !Array.isArray(data189)){
+let missing43;
+if(((data189.runId === undefined) && (missing43 = "runId")) || ((data189.approved === undefined) && (missing43 = "approved"))){
+validate85.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
+return false;
+}
+else {
+if(data189.runId !== undefined){
+let data190 = data189.runId;
+const _errs405 = errors;
+const _errs406 = errors;
+if(typeof data190 === "string"){
+func3(data190, data189, "runId");
+}
+if(errors === _errs406){
+if(typeof data190 === "string"){
+if(!pattern0.test(data190)){
+validate85.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate85.errors = [{instancePath:instancePath+"/automation_run.decided/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid100 = _errs405 === errors;
+}
+else {
+var valid100 = true;
+}
+if(valid100){
+if(data189.approved !== undefined){
+const _errs408 = errors;
+if(typeof data189.approved !== "boolean"){
+validate85.errors = [{instancePath:instancePath+"/automation_run.decided/approved",schemaPath:"#/properties/automation_run.decided/properties/approved/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid100 = _errs408 === errors;
+}
+else {
+var valid100 = true;
+}
+}
+}
+}
+else {
+validate85.errors = [{instancePath:instancePath+"/automation_run.decided",schemaPath:"#/properties/automation_run.decided/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs403 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data["automation_run.succeeded"] !== undefined){
-const _errs400 = errors;
+const _errs410 = errors;
 if(!(validate126(data["automation_run.succeeded"], {instancePath:instancePath+"/automation_run.succeeded",parentData:data,parentDataProperty:"automation_run.succeeded",rootData}))){
 vErrors = vErrors === null ? validate126.errors : vErrors.concat(validate126.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs400 === errors;
+var valid0 = _errs410 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data["automation_run.failed"] !== undefined){
-let data189 = data["automation_run.failed"];
-const _errs401 = errors;
-if(errors === _errs401){
-if(data189 && typeof data189 == "object" && !Array.isArray(data189)){
-let missing42;
-if(((data189.runId === undefined) && (missing42 = "runId")) || ((data189.code === undefined) && (missing42 = "code"))){
-validate85.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing42},message:"must have required property '"+missing42+"'"}];
+let data193 = data["automation_run.failed"];
+const _errs411 = errors;
+if(errors === _errs411){
+if(data193 && typeof data193 == "object" && !Array.isArray(data193)){
+let missing44;
+if(((data193.runId === undefined) && (missing44 = "runId")) || ((data193.code === undefined) && (missing44 = "code"))){
+validate85.errors = [{instancePath:instancePath+"/automation_run.failed",schemaPath:"#/properties/automation_run.failed/required",keyword:"required",params:{missingProperty: missing44},message:"must have required property '"+missing44+"'"}];
 return false;
 }
 else {
-if(data189.runId !== undefined){
-let data190 = data189.runId;
-const _errs403 = errors;
-const _errs404 = errors;
-if(typeof data190 === "string"){
-func3(data190, data189, "runId");
+if(data193.runId !== undefined){
+let data194 = data193.runId;
+const _errs413 = errors;
+const _errs414 = errors;
+if(typeof data194 === "string"){
+func3(data194, data193, "runId");
 }
-if(errors === _errs404){
-if(typeof data190 === "string"){
-if(!pattern0.test(data190)){
+if(errors === _errs414){
+if(typeof data194 === "string"){
+if(!pattern0.test(data194)){
 validate85.errors = [{instancePath:instancePath+"/automation_run.failed/runId",schemaPath:"spec://protocol/#/$defs/AutomationRunId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
@@ -11689,27 +11793,27 @@ validate85.errors = [{instancePath:instancePath+"/automation_run.failed/runId",s
 return false;
 }
 }
-var valid98 = _errs403 === errors;
+var valid102 = _errs413 === errors;
 }
 else {
-var valid98 = true;
+var valid102 = true;
 }
-if(valid98){
-if(data189.code !== undefined){
-let data191 = data189.code;
-const _errs406 = errors;
-if(typeof data191 !== "string"){
+if(valid102){
+if(data193.code !== undefined){
+let data195 = data193.code;
+const _errs416 = errors;
+if(typeof data195 !== "string"){
 validate85.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data191 === "INVALID_JSON") || (data191 === "INVALID_MESSAGE")) || (data191 === "INVALID_REQUEST")) || (data191 === "METHOD_NOT_FOUND")) || (data191 === "REQUEST_CANCELLED")) || (data191 === "MESSAGE_TOO_LARGE")) || (data191 === "UNAUTHENTICATED")) || (data191 === "AUTH_FAILED")) || (data191 === "AUTH_TIMEOUT")) || (data191 === "AUTH_RATE_LIMITED")) || (data191 === "FORBIDDEN")) || (data191 === "STEP_UP_REQUIRED")) || (data191 === "RATE_LIMITED")) || (data191 === "PROTOCOL_VERSION_MISMATCH")) || (data191 === "SESSION_NOT_FOUND")) || (data191 === "SESSION_ARCHIVED")) || (data191 === "INVALID_STATE")) || (data191 === "TURN_IN_PROGRESS")) || (data191 === "NO_ACTIVE_TURN")) || (data191 === "QUESTION_NOT_FOUND")) || (data191 === "FILE_NOT_FOUND")) || (data191 === "ITERATION_NOT_FOUND")) || (data191 === "PATH_OUTSIDE_WORKSPACE")) || (data191 === "FILE_TOO_LARGE")) || (data191 === "RANGE_NOT_SATISFIABLE")) || (data191 === "QUOTA_EXCEEDED")) || (data191 === "UNSUPPORTED_MEDIA_TYPE")) || (data191 === "OBJECTS_UNAVAILABLE")) || (data191 === "QUEUE_FULL")) || (data191 === "TURN_NOT_QUEUED")) || (data191 === "AGENT_NOT_FOUND")) || (data191 === "AGENT_UNAVAILABLE")) || (data191 === "AGENT_FAILED")) || (data191 === "UPSTREAM_TIMEOUT")) || (data191 === "GATEWAY_RESTARTED")) || (data191 === "INSUFFICIENT_CREDITS")) || (data191 === "BUDGET_EXCEEDED")) || (data191 === "ROOM_NOT_FOUND")) || (data191 === "ROOM_EXISTS")) || (data191 === "ROOM_FULL")) || (data191 === "JOIN_DENIED")) || (data191 === "EVENT_NOT_ALLOWED")) || (data191 === "VALIDATION_FAILED")) || (data191 === "MEMBER_NOT_FOUND")) || (data191 === "LAST_OWNER")) || (data191 === "TENANT_SUSPENDED")) || (data191 === "TENANT_ARCHIVED")) || (data191 === "NOT_FOUND")) || (data191 === "CONFLICT")) || (data191 === "VERSION_CONFLICT")) || (data191 === "PRECONDITION_FAILED")) || (data191 === "INTEGRATION_NOT_CONNECTED")) || (data191 === "INTEGRATION_REFUSED")) || (data191 === "INTEGRATION_UNAVAILABLE")) || (data191 === "CONFIG_UNAVAILABLE")) || (data191 === "COMPACTED")) || (data191 === "SLOW_CONSUMER")) || (data191 === "SHUTTING_DOWN")) || (data191 === "OWNER_UNAVAILABLE")) || (data191 === "OUTCOME_UNKNOWN")) || (data191 === "INTERNAL"))){
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data195 === "INVALID_JSON") || (data195 === "INVALID_MESSAGE")) || (data195 === "INVALID_REQUEST")) || (data195 === "METHOD_NOT_FOUND")) || (data195 === "REQUEST_CANCELLED")) || (data195 === "MESSAGE_TOO_LARGE")) || (data195 === "UNAUTHENTICATED")) || (data195 === "AUTH_FAILED")) || (data195 === "AUTH_TIMEOUT")) || (data195 === "AUTH_RATE_LIMITED")) || (data195 === "FORBIDDEN")) || (data195 === "STEP_UP_REQUIRED")) || (data195 === "RATE_LIMITED")) || (data195 === "PROTOCOL_VERSION_MISMATCH")) || (data195 === "SESSION_NOT_FOUND")) || (data195 === "SESSION_ARCHIVED")) || (data195 === "INVALID_STATE")) || (data195 === "TURN_IN_PROGRESS")) || (data195 === "NO_ACTIVE_TURN")) || (data195 === "QUESTION_NOT_FOUND")) || (data195 === "FILE_NOT_FOUND")) || (data195 === "ITERATION_NOT_FOUND")) || (data195 === "PATH_OUTSIDE_WORKSPACE")) || (data195 === "FILE_TOO_LARGE")) || (data195 === "RANGE_NOT_SATISFIABLE")) || (data195 === "QUOTA_EXCEEDED")) || (data195 === "UNSUPPORTED_MEDIA_TYPE")) || (data195 === "OBJECTS_UNAVAILABLE")) || (data195 === "QUEUE_FULL")) || (data195 === "TURN_NOT_QUEUED")) || (data195 === "AGENT_NOT_FOUND")) || (data195 === "AGENT_UNAVAILABLE")) || (data195 === "AGENT_FAILED")) || (data195 === "UPSTREAM_TIMEOUT")) || (data195 === "GATEWAY_RESTARTED")) || (data195 === "INSUFFICIENT_CREDITS")) || (data195 === "BUDGET_EXCEEDED")) || (data195 === "ROOM_NOT_FOUND")) || (data195 === "ROOM_EXISTS")) || (data195 === "ROOM_FULL")) || (data195 === "JOIN_DENIED")) || (data195 === "EVENT_NOT_ALLOWED")) || (data195 === "VALIDATION_FAILED")) || (data195 === "MEMBER_NOT_FOUND")) || (data195 === "LAST_OWNER")) || (data195 === "TENANT_SUSPENDED")) || (data195 === "TENANT_ARCHIVED")) || (data195 === "NOT_FOUND")) || (data195 === "CONFLICT")) || (data195 === "VERSION_CONFLICT")) || (data195 === "PRECONDITION_FAILED")) || (data195 === "INTEGRATION_NOT_CONNECTED")) || (data195 === "INTEGRATION_REFUSED")) || (data195 === "INTEGRATION_UNAVAILABLE")) || (data195 === "CONFIG_UNAVAILABLE")) || (data195 === "COMPACTED")) || (data195 === "SLOW_CONSUMER")) || (data195 === "SHUTTING_DOWN")) || (data195 === "OWNER_UNAVAILABLE")) || (data195 === "OUTCOME_UNKNOWN")) || (data195 === "INTERNAL"))){
 validate85.errors = [{instancePath:instancePath+"/automation_run.failed/code",schemaPath:"spec://protocol/#/$defs/ErrorCode/enum",keyword:"enum",params:{allowedValues: schema14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid98 = _errs406 === errors;
+var valid102 = _errs416 === errors;
 }
 else {
-var valid98 = true;
+var valid102 = true;
 }
 }
 }
@@ -11719,127 +11823,39 @@ validate85.errors = [{instancePath:instancePath+"/automation_run.failed",schemaP
 return false;
 }
 }
-var valid0 = _errs401 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["automation_run.cancelled"] !== undefined){
-const _errs409 = errors;
-if(!(validate126(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
-vErrors = vErrors === null ? validate126.errors : vErrors.concat(validate126.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs409 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.created"] !== undefined){
-const _errs410 = errors;
-if(!(validate131(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
-vErrors = vErrors === null ? validate131.errors : vErrors.concat(validate131.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs410 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["export.completed"] !== undefined){
-const _errs411 = errors;
-if(!(validate133(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
-vErrors = vErrors === null ? validate133.errors : vErrors.concat(validate133.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs411 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["export.failed"] !== undefined){
-let data195 = data["export.failed"];
-const _errs412 = errors;
-if(errors === _errs412){
-if(!(data195 && typeof data195 == "object" && !Array.isArray(data195))){
-validate85.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs412 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data["import.created"] !== undefined){
-let data196 = data["import.created"];
-const _errs414 = errors;
-if(errors === _errs414){
-if(data196 && typeof data196 == "object" && !Array.isArray(data196)){
-let missing43;
-if(((data196.fileId === undefined) && (missing43 = "fileId")) || ((data196.dryRun === undefined) && (missing43 = "dryRun"))){
-validate85.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing43},message:"must have required property '"+missing43+"'"}];
-return false;
-}
-else {
-if(data196.fileId !== undefined){
-let data197 = data196.fileId;
-const _errs416 = errors;
-const _errs417 = errors;
-if(typeof data197 === "string"){
-func3(data197, data196, "fileId");
-}
-if(errors === _errs417){
-if(typeof data197 === "string"){
-if(!pattern0.test(data197)){
-validate85.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
-return false;
-}
-}
-else {
-validate85.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid101 = _errs416 === errors;
-}
-else {
-var valid101 = true;
-}
-if(valid101){
-if(data196.dryRun !== undefined){
+if(data["automation_run.cancelled"] !== undefined){
 const _errs419 = errors;
-if(typeof data196.dryRun !== "boolean"){
-validate85.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
+if(!(validate126(data["automation_run.cancelled"], {instancePath:instancePath+"/automation_run.cancelled",parentData:data,parentDataProperty:"automation_run.cancelled",rootData}))){
+vErrors = vErrors === null ? validate126.errors : vErrors.concat(validate126.errors);
+errors = vErrors.length;
 }
-var valid101 = _errs419 === errors;
-}
-else {
-var valid101 = true;
-}
-}
-}
-}
-else {
-validate85.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs414 === errors;
+var valid0 = _errs419 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data["import.completed"] !== undefined){
+if(data["export.created"] !== undefined){
+const _errs420 = errors;
+if(!(validate131(data["export.created"], {instancePath:instancePath+"/export.created",parentData:data,parentDataProperty:"export.created",rootData}))){
+vErrors = vErrors === null ? validate131.errors : vErrors.concat(validate131.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs420 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["export.completed"] !== undefined){
 const _errs421 = errors;
-if(!(validate133(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
+if(!(validate133(data["export.completed"], {instancePath:instancePath+"/export.completed",parentData:data,parentDataProperty:"export.completed",rootData}))){
 vErrors = vErrors === null ? validate133.errors : vErrors.concat(validate133.errors);
 errors = vErrors.length;
 }
@@ -11849,12 +11865,12 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data["import.failed"] !== undefined){
-let data200 = data["import.failed"];
+if(data["export.failed"] !== undefined){
+let data199 = data["export.failed"];
 const _errs422 = errors;
 if(errors === _errs422){
-if(!(data200 && typeof data200 == "object" && !Array.isArray(data200))){
-validate85.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+if(!(data199 && typeof data199 == "object" && !Array.isArray(data199))){
+validate85.errors = [{instancePath:instancePath+"/export.failed",schemaPath:"#/properties/export.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -11862,6 +11878,96 @@ var valid0 = _errs422 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data["import.created"] !== undefined){
+let data200 = data["import.created"];
+const _errs424 = errors;
+if(errors === _errs424){
+if(data200 && typeof data200 == "object" && !Array.isArray(data200)){
+let missing45;
+if(((data200.fileId === undefined) && (missing45 = "fileId")) || ((data200.dryRun === undefined) && (missing45 = "dryRun"))){
+validate85.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/required",keyword:"required",params:{missingProperty: missing45},message:"must have required property '"+missing45+"'"}];
+return false;
+}
+else {
+if(data200.fileId !== undefined){
+let data201 = data200.fileId;
+const _errs426 = errors;
+const _errs427 = errors;
+if(typeof data201 === "string"){
+func3(data201, data200, "fileId");
+}
+if(errors === _errs427){
+if(typeof data201 === "string"){
+if(!pattern0.test(data201)){
+validate85.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
+return false;
+}
+}
+else {
+validate85.errors = [{instancePath:instancePath+"/import.created/fileId",schemaPath:"spec://protocol/#/$defs/FileId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid105 = _errs426 === errors;
+}
+else {
+var valid105 = true;
+}
+if(valid105){
+if(data200.dryRun !== undefined){
+const _errs429 = errors;
+if(typeof data200.dryRun !== "boolean"){
+validate85.errors = [{instancePath:instancePath+"/import.created/dryRun",schemaPath:"#/properties/import.created/properties/dryRun/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid105 = _errs429 === errors;
+}
+else {
+var valid105 = true;
+}
+}
+}
+}
+else {
+validate85.errors = [{instancePath:instancePath+"/import.created",schemaPath:"#/properties/import.created/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs424 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["import.completed"] !== undefined){
+const _errs431 = errors;
+if(!(validate133(data["import.completed"], {instancePath:instancePath+"/import.completed",parentData:data,parentDataProperty:"import.completed",rootData}))){
+vErrors = vErrors === null ? validate133.errors : vErrors.concat(validate133.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs431 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["import.failed"] !== undefined){
+let data204 = data["import.failed"];
+const _errs432 = errors;
+if(errors === _errs432){
+if(!(data204 && typeof data204 == "object" && !Array.isArray(data204))){
+validate85.errors = [{instancePath:instancePath+"/import.failed",schemaPath:"#/properties/import.failed/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+var valid0 = _errs432 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -11999,8 +12105,8 @@ return errors === 0;
 }
 
 export const PushMessage = validate136;
-const schema224 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
-const schema225 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
+const schema226 = {"description":"Message that a browser receives by web push, as JSON. Later messages with the same `tag` replace earlier ones.","type":"object","properties":{"tag":{"description":"Identifies what the notification is about.","type":"string","maxLength":1024},"closed":{"description":"If true, somebody has answered: remove the notification. `text` says so.","type":"boolean"},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"text":{"description":"The question of the agent, or what has happened. Cut if it is long.","type":"string","maxLength":4096},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"answerPath":{"description":"Path, below the address of the gateway, to which a form with an answer can be sent by POST. Valid for 24 hours.","type":"string","maxLength":2048},"choices":{"description":"At most two answers that can be given without seeing more. Granting a permission is not among them.","type":"array","items":{"$ref":"spec://protocol/#/$defs/PushChoice"},"maxItems":2}},"required":["tag","closed","title","text","subject"],"$id":"spec://export/PushMessage"};
+const schema227 = {"description":"Answer that a notification offers as a button.","type":"object","properties":{"label":{"description":"Text of the button.","type":"string","maxLength":64},"value":{"description":"Value of the field `choice` in the form that is sent to `answerPath`.","type":"string","maxLength":16}},"required":["label","value"]};
 
 function validate136(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/PushMessage" */;
@@ -12239,15 +12345,15 @@ return errors === 0;
 }
 
 export const RoomsFile = validate137;
-const schema226 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
-const schema227 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
-const schema228 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
-const schema229 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
-const schema230 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
-const schema231 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
-const schema246 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
-const schema247 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
-const schema232 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
+const schema228 = {"description":"Content of the file named by `ROOMS_FILE`: predefined rooms by their ID.","type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/PredefinedRoom"},"$id":"spec://export/RoomsFile"};
+const schema229 = {"description":"A room of `ROOMS_FILE`.","type":"object","properties":{"name":{"$ref":"spec://protocol/#/$defs/RoomName"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"maxSize":{"description":"Maximum number of people; unlimited by default.","$ref":"spec://protocol/#/$defs/RoomCapacity"},"visibility":{"description":"Audience of the room; `public` by default.","$ref":"spec://protocol/#/$defs/RoomVisibility"},"members":{"description":"Users who are invited, if the room is private.","$ref":"spec://protocol/#/$defs/RoomMembers"},"defaultSubscriptions":{"description":"Events that clients receive unless they choose others; all by default.","$ref":"spec://protocol/#/$defs/RoomSubscriptions"},"events":{"description":"Events that the room accepts; any by default, without storing them.","$ref":"spec://protocol/#/$defs/RoomEventDefinitions"},"agents":{"description":"Agents that take part; none by default.","$ref":"spec://protocol/#/$defs/RoomAgents"},"syncHistoryOnJoin":{"description":"Number of stored events that clients receive when they join; true for the maximum. None by default.","anyOf":[{"$ref":"spec://protocol/#/$defs/RoomJoinHistory"},{"type":"boolean"}]},"tenants":{"description":"Tenants that have the room; all by default. Each has its own events and people.","type":"array","items":{"$ref":"spec://protocol/#/$defs/TenantId"},"maxItems":1000}},"required":["name"]};
+const schema230 = {"description":"Display name of a room.","type":"string","minLength":1,"maxLength":200};
+const schema231 = {"description":"Description of the purpose of a room or an event.","type":"string","maxLength":2000};
+const schema232 = {"description":"Maximum number of people in a room at the same time. Each counts once, whatever the number of connections.","type":"integer","minimum":1,"maximum":1000000};
+const schema233 = {"description":"Audience of a room.","type":"string","enum":["public","private"]};
+const schema248 = {"description":"Number of stored events that clients receive when they join, of all names together; 0 for none.","type":"integer","minimum":0,"maximum":1000};
+const schema249 = {"description":"Tenant ID: the claim `tenant_id` of the access token. It is also the name of a folder on disk, so a token with any other\ncharacters fails with `AUTH_FAILED`.","type":"string","pattern":"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"};
+const schema234 = {"description":"Users who are invited to a private room.","type":"array","items":{"$ref":"spec://protocol/#/$defs/UserId"},"maxItems":1000};
 
 function validate139(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12299,9 +12405,9 @@ validate139.errors = vErrors;
 return errors === 0;
 }
 
-const schema234 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
-const schema235 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
-const pattern97 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
+const schema236 = {"description":"Names of the events that a client receives; `*` for all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"maxItems":100};
+const schema237 = {"description":"Name of an event in a room, or `*` for any.","type":"string","minLength":1,"maxLength":64,"pattern":"^(\\*|[A-Za-z0-9._:/-]*)$"};
+const pattern99 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
 
 function validate141(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12331,7 +12437,7 @@ validate141.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://pro
 return false;
 }
 else {
-if(!pattern97.test(data0)){
+if(!pattern99.test(data0)){
 validate141.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
@@ -12359,9 +12465,9 @@ validate141.errors = vErrors;
 return errors === 0;
 }
 
-const schema236 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
-const schema237 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
-const schema240 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
+const schema238 = {"description":"Events that a room accepts. An empty list rejects all.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventDefinition"},"maxItems":50};
+const schema239 = {"description":"An event that a room accepts.","type":"object","properties":{"name":{"description":"Name of the event, unique in the room; `*` for all names without their own definition.","$ref":"spec://protocol/#/$defs/RoomEventFilter"},"description":{"$ref":"spec://protocol/#/$defs/RoomDescription"},"schema":{"description":"JSON Schema (draft 2020-12) that `data` has to match. `format` is not checked. References and the keywords `pattern`,\n`patternProperties` and `uniqueItems` fail with `INVALID_MESSAGE`, because checking them can take very long.","type":"object","additionalProperties":true,"x-max-json-bytes":16384},"history":{"description":"Storage of these events.","$ref":"spec://protocol/#/$defs/RoomHistory"}},"required":["name"]};
+const schema242 = {"description":"Storage of the events of a name. Without it, events are kept for `roomRetention`, so that clients can resume.","type":"object","properties":{"enabled":{"description":"Whether the room stores these events.","type":"boolean"},"limit":{"description":"Number of newest events that the room stores.","type":"integer","minimum":1,"maximum":100000}},"required":["enabled","limit"]};
 
 function validate144(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12390,7 +12496,7 @@ validate144.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://prot
 return false;
 }
 else {
-if(!pattern97.test(data0)){
+if(!pattern99.test(data0)){
 validate144.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
@@ -12563,10 +12669,10 @@ validate143.errors = vErrors;
 return errors === 0;
 }
 
-const schema241 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
-const schema242 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
-const schema245 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
-const pattern101 = new RegExp("^[A-Za-z0-9._:/-]*$");
+const schema243 = {"description":"Agents that take part in a room. Changing them requires `session:create` and `session:write`. A private room with agents fails with\n`INVALID_MESSAGE`, because all members of the tenant can read their sessions.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomAgent"},"maxItems":5};
+const schema244 = {"description":"An agent that takes part in a room. Events become turns of its session, and its answers events from `agent:` and its type.","type":"object","properties":{"agentType":{"description":"Agent type, unique in the room. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.","$ref":"spec://protocol/#/$defs/AgentType"},"events":{"description":"Names of the events that start a turn; `*` for all. Events of agents start none.","type":"array","items":{"$ref":"spec://protocol/#/$defs/RoomEventFilter"},"minItems":1,"maxItems":20},"answerEvent":{"description":"Name of the event that contains an answer. The room has to accept it, with data that has only a `text`.","$ref":"spec://protocol/#/$defs/RoomEventName"},"instructions":{"description":"Text that the agent receives in each turn, before the events.","type":"string","maxLength":10000}},"required":["agentType","events","answerEvent"]};
+const schema247 = {"description":"Name of an event in a room.","type":"string","minLength":1,"maxLength":64,"pattern":"^[A-Za-z0-9._:/-]*$"};
+const pattern103 = new RegExp("^[A-Za-z0-9._:/-]*$");
 
 function validate148(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12646,7 +12752,7 @@ validate148.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spe
 return false;
 }
 else {
-if(!pattern97.test(data2)){
+if(!pattern99.test(data2)){
 validate148.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
@@ -12693,7 +12799,7 @@ validate148.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec
 return false;
 }
 else {
-if(!pattern101.test(data3)){
+if(!pattern103.test(data3)){
 validate148.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9._:/-]*$\""}];
 return false;
 }
@@ -12780,7 +12886,7 @@ validate147.errors = vErrors;
 return errors === 0;
 }
 
-const pattern102 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$");
+const pattern104 = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$");
 
 function validate138(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -12879,7 +12985,7 @@ validate138.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec:
 return false;
 }
 if(!((data3 === "public") || (data3 === "private"))){
-validate138.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema231.enum},message:"must be equal to one of the allowed values"}];
+validate138.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/RoomVisibility/enum",keyword:"enum",params:{allowedValues: schema233.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs10 === errors;
@@ -13043,7 +13149,7 @@ const _errs26 = errors;
 const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data10 === "string"){
-if(!pattern102.test(data10)){
+if(!pattern104.test(data10)){
 validate138.errors = [{instancePath:instancePath+"/tenants/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$\""}];
 return false;
 }
@@ -13119,10 +13225,10 @@ return errors === 0;
 }
 
 export const ToAgentHost = validate152;
-const schema248 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit","process_call"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"},{"$ref":"spec://protocol/#/$defs/HostProcessCall"}],"$id":"spec://export/ToAgentHost"};
-const schema272 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
-const schema273 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its heartbeats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
-const schema249 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
+const schema250 = {"description":"Messages of a gateway to its agent host.","type":"object","required":["type"],"properties":{"type":{"enum":["start","command","call","result","taken","committed","client","resume","discard","end","permit","process_call"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/StartHostedAgent"},{"$ref":"spec://protocol/#/$defs/HostCommand"},{"$ref":"spec://protocol/#/$defs/HostCall"},{"$ref":"spec://protocol/#/$defs/HostResult"},{"$ref":"spec://protocol/#/$defs/HostTaken"},{"$ref":"spec://protocol/#/$defs/HostCommitted"},{"$ref":"spec://protocol/#/$defs/HostClient"},{"$ref":"spec://protocol/#/$defs/ResumeHostedAgent"},{"$ref":"spec://protocol/#/$defs/DiscardHostedAgent"},{"$ref":"spec://protocol/#/$defs/EndHost"},{"$ref":"spec://protocol/#/$defs/HostPermit"},{"$ref":"spec://protocol/#/$defs/HostProcessCall"}],"$id":"spec://export/ToAgentHost"};
+const schema274 = {"description":"The gateway has ended all agents.","type":"object","properties":{"type":{"type":"string","const":"end"}},"required":["type"]};
+const schema275 = {"description":"In a cluster: the agents may work until a time, by whichever of two clocks reaches it first. Each gateway that connects has to send one, and\nthe next after each of its heartbeats.","type":"object","properties":{"type":{"type":"string","const":"permit"},"monotonic":{"description":"Milliseconds on the monotonic clock of the machine.","type":"number"},"wall":{"description":"Unix time in milliseconds.","type":"number"}},"required":["type","monotonic","wall"]};
+const schema251 = {"description":"Starts the agent of a session.","type":"object","properties":{"type":{"type":"string","const":"start"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"entry":{"description":"Entry of the agent catalogue.","$ref":"spec://protocol/#/$defs/AgentConfig"},"mcpServers":{"description":"MCP servers of the session's client.","type":"array","items":{"type":"object","additionalProperties":true}}},"required":["type","sessionId","entry","mcpServers"]};
 
 function validate154(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13309,7 +13415,7 @@ validate153.errors = vErrors;
 return errors === 0;
 }
 
-const schema252 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
+const schema254 = {"description":"A command without a result, for example `prompt` or `cancel`.","type":"object","properties":{"type":{"type":"string","const":"command"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"name":{"description":"Name of the command.","type":"string"},"args":{"description":"Arguments of the command.","type":"array","items":{}}},"required":["type","sessionId","name","args"]};
 
 function validate160(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13602,7 +13708,7 @@ validate162.errors = vErrors;
 return errors === 0;
 }
 
-const schema258 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
+const schema260 = {"description":"The gateway is about to append the events of some inputs, which it then commits together. After a crash, the host knows by the end of the log\nwhether that has happened.","type":"object","properties":{"type":{"type":"string","const":"taken"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"first":{"description":"Number of the first of these inputs.","type":"integer"},"n":{"description":"Number of the last one.","type":"integer"},"seq":{"description":"Sequence number of the last event of the log before them.","type":"integer"}},"required":["type","sessionId","first","n","seq"]};
 
 function validate164(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13710,7 +13816,7 @@ validate164.errors = vErrors;
 return errors === 0;
 }
 
-const schema260 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
+const schema262 = {"description":"The events of all inputs up to `n` are committed.","type":"object","properties":{"type":{"type":"string","const":"committed"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"n":{"description":"Number of the latest input.","type":"integer"}},"required":["type","sessionId","n"]};
 
 function validate165(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -13790,8 +13896,8 @@ validate165.errors = vErrors;
 return errors === 0;
 }
 
-const schema262 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
-const schema265 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
+const schema264 = {"description":"Another client serves the files and terminals of a turn.","type":"object","properties":{"type":{"type":"string","const":"client"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"turnId":{"description":"Turn that the client serves.","$ref":"spec://protocol/#/$defs/TurnId"},"client":{"description":"Abilities of the client; null if the gateway serves everything.","anyOf":[{"$ref":"spec://protocol/#/$defs/HostClientAbilities"},{"type":"null"}]}},"required":["type","sessionId","turnId","client"]};
+const schema267 = {"description":"Requests of the agent that the client of a turn serves.","type":"object","properties":{"read":{"description":"Whether it reads files.","type":"boolean"},"write":{"description":"Whether it writes files.","type":"boolean"},"terminals":{"description":"Whether it runs commands.","type":"boolean"}},"required":["read","write","terminals"]};
 
 function validate166(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14019,7 +14125,7 @@ validate166.errors = vErrors;
 return errors === 0;
 }
 
-const schema266 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
+const schema268 = {"description":"A new gateway takes over an agent. The host repeats all inputs whose events are not committed.","type":"object","properties":{"type":{"type":"string","const":"resume"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"description":"Sequence number of the last committed event of the session.","type":"integer"}},"required":["type","sessionId","seq"]};
 
 function validate167(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14099,7 +14205,7 @@ validate167.errors = vErrors;
 return errors === 0;
 }
 
-const schema268 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
+const schema270 = {"description":"Kills an agent that no session needs.","type":"object","properties":{"type":{"type":"string","const":"discard"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"}},"required":["type","sessionId"]};
 
 function validate168(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14165,7 +14271,7 @@ validate168.errors = vErrors;
 return errors === 0;
 }
 
-const schema270 = {"description":"A call about the processes of a session. The host answers with a `process_result` that has the same `id`.","type":"object","properties":{"type":{"type":"string","const":"process_call"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"Unique among these calls of a connection.","type":"integer"},"method":{"description":"Method that the host runs, for example `write`.","type":"string"},"args":{"description":"Arguments of the method.","type":"array","items":{}}},"required":["type","sessionId","id","method","args"]};
+const schema272 = {"description":"A call about the processes of a session. The host answers with a `process_result` that has the same `id`.","type":"object","properties":{"type":{"type":"string","const":"process_call"},"sessionId":{"description":"Session of the agent.","$ref":"spec://protocol/#/$defs/SessionId"},"id":{"description":"Unique among these calls of a connection.","type":"integer"},"method":{"description":"Method that the host runs, for example `write`.","type":"string"},"args":{"description":"Arguments of the method.","type":"array","items":{}}},"required":["type","sessionId","id","method","args"]};
 
 function validate169(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -14290,7 +14396,7 @@ if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
 if(!((((((((((((data0 === "start") || (data0 === "command")) || (data0 === "call")) || (data0 === "result")) || (data0 === "taken")) || (data0 === "committed")) || (data0 === "client")) || (data0 === "resume")) || (data0 === "discard")) || (data0 === "end")) || (data0 === "permit")) || (data0 === "process_call"))){
-validate152.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema248.properties.type.enum},message:"must be equal to one of the allowed values"}];
+validate152.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema250.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -14474,7 +14580,7 @@ return errors === 0;
 }
 
 export const WebhookNotification = validate180;
-const schema274 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
+const schema276 = {"description":"Body of the requests to a person's `webhookUrl`.","type":"object","properties":{"text":{"description":"The whole notification as text, with its URL. Many chats show this field.","type":"string","maxLength":20000},"itemId":{"$ref":"spec://protocol/#/$defs/InboxItemId"},"kind":{"description":"Kind of the notification, as in `InboxEntry`.","type":"string","maxLength":64},"title":{"description":"Name of what the notification is about.","type":"string","maxLength":200},"message":{"description":"The question of the agent, or what has happened.","type":"string","maxLength":10000},"subject":{"description":"Path of the resource that it is about, as in `InboxEntry`.","type":"string","maxLength":512},"createdAt":{"description":"Creation time.","$ref":"spec://protocol/#/$defs/Instant"},"url":{"description":"Page of the web console about it. Absent if the gateway does not know its own address.","type":"string","maxLength":4096}},"required":["text","itemId","kind","title","message","subject","createdAt"],"$id":"spec://export/WebhookNotification"};
 
 function validate180(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="spec://export/WebhookNotification" */;

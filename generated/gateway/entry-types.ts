@@ -71,6 +71,8 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "repository.changed",
   "repository.deleted",
   "pull_request.proposed",
+  "agent.changed",
+  "agent.deleted",
   "mcp_server.changed",
   "mcp_server.deleted",
   "room.changed",

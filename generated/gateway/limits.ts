@@ -278,6 +278,8 @@ export const LIMITS = {
   mcpServersBytes: 262144,
   /** Maximum number of MCP servers that are set for one session, for one agent of a tenant, or for a tenant. In servers. */
   mcpServers: 20,
+  /** Maximum number of agents that a tenant adds. In agents. */
+  tenantAgents: 100,
   /** Time without a request or an open stream after which an `/acp` connection over HTTP is closed. In ms. */
   acpHttpIdle: 60000,
   /** Maximum number of configuration subscriptions of a connection. In subscriptions. */

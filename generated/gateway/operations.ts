@@ -6,6 +6,7 @@ import type { WithDefaults } from "../runtime/handler-types.ts";
 import type {
   AcceptedInvitation,
   ActivityPage,
+  Agent,
   AgentCheck,
   AgentPage,
   AgentProgramPage,
@@ -113,6 +114,7 @@ import type {
   MessagePage,
   ModelList,
   ModelListRequest,
+  NewAgent,
   NewAnswer,
   NewApiKey,
   NewAutomation,
@@ -1025,6 +1027,12 @@ export interface AgentsListInput {
 
 export type AgentsListResult = { status: 200; body: AgentPage };
 
+export interface AgentsReadInput {
+  agentType: AgentType;
+}
+
+export type AgentsReadResult = { status: 200; body: Agent; headers: { etag: string } } | { status: 304; headers: { etag: string } };
+
 export interface AgentsSettingsInput {
   agentType: AgentType;
 }
@@ -1036,6 +1044,27 @@ export interface AgentsCheckInput {
 }
 
 export type AgentsCheckResult = { status: 200; body: AgentCheck };
+
+export interface AgentsWriteInput {
+  agentType: AgentType;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+  body: NewAgent;
+}
+
+export type AgentsWriteResult = { status: 200; body: Agent; headers: { etag: string } } | { status: 201; body: Agent; headers: { location: string; etag: string } };
+
+export interface AgentsDeleteInput {
+  agentType: AgentType;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  ifNoneMatch?: string;
+}
+
+export type AgentsDeleteResult = { status: 204 };
 
 export interface AgentSignInsStartInput {
   body: AgentSignInRequest;
@@ -3077,6 +3106,9 @@ export interface AgentsOperations<Call> {
   /** Lists the agents available for new sessions. */
   readonly list: (input: AgentsListInput, call: Call) => Promise<AgentsListResult>;
 
+  /** Returns an agent. */
+  readonly read: (input: AgentsReadInput, call: Call) => Promise<AgentsReadResult>;
+
   /**
    * Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
    * caller, else the tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
@@ -3088,6 +3120,18 @@ export interface AgentsOperations<Call> {
    * tenant. The provider charges for that prompt; the tenant's credits are not used. Takes up to 25 seconds.
    */
   readonly check: (input: AgentsCheckInput, call: Call) => Promise<AgentsCheckResult>;
+
+  /**
+   * Adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with `CONFLICT` for the type of a built-in
+   * agent or one of the operator. A program requires a working sandbox or development mode, else the request fails with `FORBIDDEN`.
+   */
+  readonly write: (input: AgentsWriteInput, call: Call) => Promise<AgentsWriteResult>;
+
+  /**
+   * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its sessions stay readable, and their next turns fail with
+   * `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
+   */
+  readonly delete: (input: AgentsDeleteInput, call: Call) => Promise<AgentsDeleteResult>;
 }
 
 export interface AgentSignInsOperations<Call> {

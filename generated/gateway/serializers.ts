@@ -15,6 +15,7 @@ import type {
   AgentAccount,
   AgentCheck,
   AgentCommand,
+  AgentDefinition,
   AgentModel,
   AgentNotice,
   AgentPage,
@@ -165,6 +166,7 @@ import type {
   MemberList,
   MemberUpdated,
   MessagePage,
+  ModelChoice,
   ModelList,
   ModelRetry,
   ModelUsage,
@@ -790,6 +792,21 @@ export function serializeResumableUpload(value: ResumableUpload): string {
 
 export function serializeAgentPage(value: AgentPage): string {
   return "{\"items\":" + `[${value.items.map(serializeAgent).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+}
+
+export function serializeAgent(value: Agent): string {
+  let json = "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"title\":" + JSON.stringify(value.title) + ",\"description\":" + JSON.stringify(value.description) + ",\"runtime\":\"" + value.runtime + "\",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"isDefault\":" + value.isDefault;
+  if (value.model !== undefined) json += ",\"model\":" + JSON.stringify(value.model);
+  if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeAgentModel).join(",")}]`;
+  if (value.pricing !== undefined) json += ",\"pricing\":" + serializeAgentPricing(value.pricing);
+  if (value.sandbox !== undefined) json += ",\"sandbox\":" + serializeAgentSandbox(value.sandbox);
+  if (value.meteredByProxy !== undefined) json += ",\"meteredByProxy\":" + value.meteredByProxy;
+  if (value.personalCredentials !== undefined) json += ",\"personalCredentials\":" + (JSON.stringify(value.personalCredentials) ?? "null");
+  if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
+  if (value.editable !== undefined) json += ",\"editable\":" + value.editable;
+  if (value.definition !== undefined) json += ",\"definition\":" + serializeAgentDefinition(value.definition);
+  if (value.settings !== undefined) json += ",\"settings\":" + serializeAgentSettings(value.settings);
+  return json + "}";
 }
 
 export function serializeAgentCheck(value: AgentCheck): string {
@@ -1611,16 +1628,57 @@ export function serializePullRequestCheck(value: PullRequestCheck): string {
   return json + "}";
 }
 
-export function serializeAgent(value: Agent): string {
-  let json = "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"title\":" + JSON.stringify(value.title) + ",\"description\":" + JSON.stringify(value.description) + ",\"runtime\":\"" + value.runtime + "\",\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"isDefault\":" + value.isDefault;
-  if (value.model !== undefined) json += ",\"model\":" + JSON.stringify(value.model);
-  if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeAgentModel).join(",")}]`;
-  if (value.pricing !== undefined) json += ",\"pricing\":" + serializeAgentPricing(value.pricing);
-  if (value.sandbox !== undefined) json += ",\"sandbox\":" + serializeAgentSandbox(value.sandbox);
-  if (value.meteredByProxy !== undefined) json += ",\"meteredByProxy\":" + value.meteredByProxy;
-  if (value.personalCredentials !== undefined) json += ",\"personalCredentials\":" + (JSON.stringify(value.personalCredentials) ?? "null");
-  if (value.problem !== undefined) json += ",\"problem\":" + JSON.stringify(value.problem);
+export function serializeAgentModel(value: AgentModel): string {
+  let json = "{\"model\":" + JSON.stringify(value.model) + ",\"title\":" + JSON.stringify(value.title);
+  if (value.pricing !== undefined) json += ",\"pricing\":" + serializeTokenPricing(value.pricing);
   return json + "}";
+}
+
+export function serializeAgentPricing(value: AgentPricing): string {
+  let json = "{\"reserve\":" + JSON.stringify(value.reserve);
+  if (value.turn !== undefined) json += ",\"turn\":" + JSON.stringify(value.turn);
+  if (value.inputTokens !== undefined) json += ",\"inputTokens\":" + JSON.stringify(value.inputTokens);
+  if (value.cachedInputTokens !== undefined) json += ",\"cachedInputTokens\":" + JSON.stringify(value.cachedInputTokens);
+  if (value.cacheWriteTokens !== undefined) json += ",\"cacheWriteTokens\":" + JSON.stringify(value.cacheWriteTokens);
+  if (value.outputTokens !== undefined) json += ",\"outputTokens\":" + JSON.stringify(value.outputTokens);
+  if (value.models !== undefined) json += ",\"models\":" + jsonRecord(value.models, serializeTokenPricing);
+  if (value.cost !== undefined) json += ",\"cost\":" + (JSON.stringify(value.cost) ?? "null");
+  if (value.unreported !== undefined) json += ",\"unreported\":" + JSON.stringify(value.unreported);
+  return json + "}";
+}
+
+export function serializeAgentSandbox(value: AgentSandbox): string {
+  let json = "{\"state\":" + (JSON.stringify(value.state) ?? "null") + ",\"exceptions\":" + `[${value.exceptions.map(serializeSandboxException).join(",")}]`;
+  if (value.cause !== undefined) json += ",\"cause\":" + JSON.stringify(value.cause);
+  if (value.remedy !== undefined) json += ",\"remedy\":" + JSON.stringify(value.remedy);
+  return json + "}";
+}
+
+export function serializeAgentDefinition(value: AgentDefinition): string {
+  let json = "";
+  if (value.api !== undefined) json += ",\"api\":\"" + value.api + "\"";
+  if (value.url !== undefined) json += ",\"url\":" + JSON.stringify(value.url);
+  if (value.model !== undefined) json += ",\"model\":" + JSON.stringify(value.model);
+  if (value.deployment !== undefined) json += ",\"deployment\":" + JSON.stringify(value.deployment);
+  if (value.contextTokens !== undefined) json += ",\"contextTokens\":" + jsonNumber(value.contextTokens);
+  if (value.outputTokens !== undefined) json += ",\"outputTokens\":" + jsonNumber(value.outputTokens);
+  if (value.reasoningEffort !== undefined) json += ",\"reasoningEffort\":\"" + value.reasoningEffort + "\"";
+  if (value.models !== undefined) json += ",\"models\":" + `[${value.models.map(serializeModelChoice).join(",")}]`;
+  if (value.apiKey !== undefined) json += ",\"apiKey\":" + JSON.stringify(value.apiKey);
+  if (value.secretHeaders !== undefined) json += ",\"secretHeaders\":" + (JSON.stringify(value.secretHeaders) ?? "null");
+  if (value.tools !== undefined) json += ",\"tools\":" + (JSON.stringify(value.tools) ?? "null");
+  if (value.instructions !== undefined) json += ",\"instructions\":" + JSON.stringify(value.instructions);
+  if (value.programId !== undefined) json += ",\"programId\":" + JSON.stringify(value.programId);
+  if (value.command !== undefined) json += ",\"command\":" + JSON.stringify(value.command);
+  if (value.args !== undefined) json += ",\"args\":" + (JSON.stringify(value.args) ?? "null");
+  if (value.authMethod !== undefined) json += ",\"authMethod\":" + JSON.stringify(value.authMethod);
+  if (value.env !== undefined) json += ",\"env\":" + (JSON.stringify(value.env) ?? "null");
+  if (value.credentials !== undefined) json += ",\"credentials\":" + (JSON.stringify(value.credentials) ?? "null");
+  if (value.title !== undefined) json += ",\"title\":" + JSON.stringify(value.title);
+  if (value.description !== undefined) json += ",\"description\":" + JSON.stringify(value.description);
+  if (value.defaultSettings !== undefined) json += ",\"defaultSettings\":" + serializeSettingValues(value.defaultSettings);
+  if (value.default !== undefined) json += ",\"default\":" + value.default;
+  return `{${json.slice(1)}}`;
 }
 
 export function serializeAgentSignInMethod(value: AgentSignInMethod): string {
@@ -1920,29 +1978,26 @@ export function serializePatchOperation(value: PatchOperation): string {
   return json + "}";
 }
 
-export function serializeAgentModel(value: AgentModel): string {
-  let json = "{\"model\":" + JSON.stringify(value.model) + ",\"title\":" + JSON.stringify(value.title);
-  if (value.pricing !== undefined) json += ",\"pricing\":" + serializeTokenPricing(value.pricing);
-  return json + "}";
-}
-
-export function serializeAgentPricing(value: AgentPricing): string {
-  let json = "{\"reserve\":" + JSON.stringify(value.reserve);
-  if (value.turn !== undefined) json += ",\"turn\":" + JSON.stringify(value.turn);
+export function serializeTokenPricing(value: TokenPricing): string {
+  let json = "";
   if (value.inputTokens !== undefined) json += ",\"inputTokens\":" + JSON.stringify(value.inputTokens);
   if (value.cachedInputTokens !== undefined) json += ",\"cachedInputTokens\":" + JSON.stringify(value.cachedInputTokens);
   if (value.cacheWriteTokens !== undefined) json += ",\"cacheWriteTokens\":" + JSON.stringify(value.cacheWriteTokens);
   if (value.outputTokens !== undefined) json += ",\"outputTokens\":" + JSON.stringify(value.outputTokens);
-  if (value.models !== undefined) json += ",\"models\":" + jsonRecord(value.models, serializeTokenPricing);
-  if (value.cost !== undefined) json += ",\"cost\":" + (JSON.stringify(value.cost) ?? "null");
-  if (value.unreported !== undefined) json += ",\"unreported\":" + JSON.stringify(value.unreported);
-  return json + "}";
+  return `{${json.slice(1)}}`;
 }
 
-export function serializeAgentSandbox(value: AgentSandbox): string {
-  let json = "{\"state\":" + (JSON.stringify(value.state) ?? "null") + ",\"exceptions\":" + `[${value.exceptions.map(serializeSandboxException).join(",")}]`;
-  if (value.cause !== undefined) json += ",\"cause\":" + JSON.stringify(value.cause);
-  if (value.remedy !== undefined) json += ",\"remedy\":" + JSON.stringify(value.remedy);
+export function serializeSandboxException(value: SandboxException): string {
+  return "{\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"cause\":" + JSON.stringify(value.cause) + ",\"remedy\":" + JSON.stringify(value.remedy) + "}";
+}
+
+export function serializeModelChoice(value: ModelChoice): string {
+  let json = "{\"model\":" + JSON.stringify(value.model);
+  if (value.deployment !== undefined) json += ",\"deployment\":" + JSON.stringify(value.deployment);
+  if (value.contextTokens !== undefined) json += ",\"contextTokens\":" + jsonNumber(value.contextTokens);
+  if (value.outputTokens !== undefined) json += ",\"outputTokens\":" + jsonNumber(value.outputTokens);
+  if (value.reasoningEffort !== undefined) json += ",\"reasoningEffort\":\"" + value.reasoningEffort + "\"";
+  if (value.title !== undefined) json += ",\"title\":" + JSON.stringify(value.title);
   return json + "}";
 }
 
@@ -2024,19 +2079,6 @@ export function serializeArchivedMember(value: ArchivedMember): string {
 
 export function serializeOmittedParts(value: OmittedParts): string {
   return "{\"reason\":" + JSON.stringify(value.reason) + ",\"count\":" + jsonNumber(value.count) + "}";
-}
-
-export function serializeTokenPricing(value: TokenPricing): string {
-  let json = "";
-  if (value.inputTokens !== undefined) json += ",\"inputTokens\":" + JSON.stringify(value.inputTokens);
-  if (value.cachedInputTokens !== undefined) json += ",\"cachedInputTokens\":" + JSON.stringify(value.cachedInputTokens);
-  if (value.cacheWriteTokens !== undefined) json += ",\"cacheWriteTokens\":" + JSON.stringify(value.cacheWriteTokens);
-  if (value.outputTokens !== undefined) json += ",\"outputTokens\":" + JSON.stringify(value.outputTokens);
-  return `{${json.slice(1)}}`;
-}
-
-export function serializeSandboxException(value: SandboxException): string {
-  return "{\"kind\":" + (JSON.stringify(value.kind) ?? "null") + ",\"cause\":" + JSON.stringify(value.cause) + ",\"remedy\":" + JSON.stringify(value.remedy) + "}";
 }
 
 export function serializeActiveHours(value: ActiveHours): string {

@@ -8,6 +8,8 @@ export const SMALL: ReadonlySet<string> = new Set([
   ...["api_keys", "automations", "integrations", "mail_domains", "roles", "room_agents", "sign_in_providers", "tenants", "webhooks"],
   // At most `repositories` rows.
   "repositories",
+  // At most `tenantAgents` rows.
+  "agents",
   // Read by owner, who has at most `mcpServers` rows, and as a whole by an export.
   "sqlite_autoindex_mcp_servers_2",
   // Read by member, who has at most `personalCredentials` rows.

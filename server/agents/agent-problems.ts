@@ -11,8 +11,12 @@ export interface AgentEnvironment {
   readonly hasCredential: (name: string) => Promise<boolean>;
 }
 
-/** Returns what an agent lacks, as far as that is known without starting it. Null if nothing is missing. */
-export async function problemOf(entry: AgentConfig, { env, hasCredential }: AgentEnvironment): Promise<string | null> {
+/**
+ * Returns what an agent lacks, as far as that is known without starting it. Null if nothing is missing.
+ *
+ * @param isOfTenant whether a tenant has added the agent, which then has no variables of the gateway
+ */
+export async function problemOf(entry: AgentConfig, { env, hasCredential }: AgentEnvironment, isOfTenant = false): Promise<string | null> {
   for (const name of entry.credentials ?? []) {
     if (!(await hasCredential(name))) return `The credential ${name} is missing. Store it.`;
   }
@@ -21,8 +25,9 @@ export async function problemOf(entry: AgentConfig, { env, hasCredential }: Agen
       return (await isProgram(entry.command, env["PATH"] ?? "")) ? null : `There is no program ${entry.command} on the gateway's machine.`;
     case "ensemble":
       for (const name of secretNames(entry)) {
-        if (env[name] || (await hasCredential(name))) continue;
+        if ((!isOfTenant && env[name]) || (await hasCredential(name))) continue;
         const what = name === entry.apiKey ? "The key" : "A secret header";
+        if (isOfTenant) return `${what} of its model is missing. Store the credential ${name}.`;
         return `${what} of its model is missing. Store the credential ${name}, or set the variable ${name} of the gateway.`;
       }
       return null;

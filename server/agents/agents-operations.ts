@@ -1,17 +1,32 @@
 import type * as rest from "../../generated/gateway/operations.ts";
-import type { Agent, AgentCheck, AgentConfig, AgentSandbox, AgentSettings } from "../../generated/gateway/types.ts";
+import type { Agent, AgentCheck, AgentConfig, AgentSandbox, AgentSettings, NewAgent } from "../../generated/gateway/types.ts";
+import type { Call } from "../core/request/call.ts";
+import { hashVersion } from "../core/request/etag.ts";
+import { GatewayError } from "../core/request/gateway-error.ts";
 import type { Membership } from "../core/request/membership.ts";
 import { listed, pageByKey } from "../core/request/paging.ts";
+import { created, type Preconditions, versioned } from "../core/request/resource.ts";
 import type { AgentCatalogue } from "./catalogue.ts";
+import { startsPrograms } from "./entry-sandbox.ts";
 import { hasProxiedKey, type PersonalKeys } from "./sandbox/keys/key-plan.ts";
+import type { TenantAgent } from "./tenant-agent.ts";
 
 /** The caller of an operation. */
-interface AgentsCall {
-  readonly membership: Membership;
+type AgentsCall = Pick<Call, "membership" | "origin">;
+
+/** Changes the agents of a tenant. Its methods throw the errors of their endpoints. */
+export interface AgentWriter {
+  write(call: AgentsCall, agentType: string, body: NewAgent, preconditions: Preconditions): Promise<{ agent: TenantAgent; isNew: boolean }>;
+  delete(call: AgentsCall, agentType: string, preconditions: Preconditions): Promise<void>;
 }
 
 export interface AgentsOperationsOptions {
   readonly catalogue: AgentCatalogue;
+  readonly writer: AgentWriter;
+  /** Returns the modes and options that an agent has lately offered to a member. Does not start it. */
+  readonly knownSettings: (agentType: string, caller: Membership, catalogue: AgentCatalogue) => Promise<AgentSettings | undefined>;
+  /** Returns the state of the sandbox of a tenant's agent. */
+  readonly sandboxOf: (agentType: string) => AgentSandbox;
   /** Tests an agent for a member. */
   readonly check: (agentType: string, caller: Membership) => Promise<AgentCheck>;
   /** Returns the modes and options that an agent offers to a member. */
@@ -36,12 +51,36 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
 
   async list(request: rest.AgentsListInput, { membership }: AgentsCall) {
     const sandboxes = await this.#options.sandboxes();
-    const agents = this.#options.catalogue.list().map((agent): Agent => {
+    const catalogue = await this.#options.catalogue.of(membership.tenantId);
+    const agents = catalogue.list().map((agent): Agent => {
       const sandbox = sandboxes.get(agent.agentType);
       return sandbox === undefined ? agent : { ...agent, sandbox };
     });
     const page = pageByKey(request, agents, ({ agentType }) => agentType);
-    return listed(page, async (agent) => this.#withProblem(await this.#withMetering(agent, membership), membership));
+    return listed(page, (agent) => this.#view(agent, membership, catalogue));
+  }
+
+  async read({ agentType }: rest.AgentsReadInput, { membership }: AgentsCall) {
+    const catalogue = await this.#options.catalogue.of(membership.tenantId);
+    const entry = catalogue.entries.get(agentType);
+    if (entry === undefined) throw new GatewayError("AGENT_NOT_FOUND", "The agent catalogue has no such agent type.");
+    const sandbox = (await this.#options.sandboxes()).get(agentType);
+    const view = await this.#view({ ...catalogue.describe(agentType, entry), ...(sandbox && { sandbox }) }, membership, catalogue);
+    return versioned(`${catalogue.tenantAgent(agentType)?.revision ?? 0}.${hashVersion(view)}`, view);
+  }
+
+  async write({ agentType, body, ...preconditions }: rest.AgentsWriteInput, call: AgentsCall) {
+    const { agent, isNew } = await this.#options.writer.write(call, agentType, body, preconditions);
+    // Another request may have changed it since.
+    const catalogue = (await this.#options.catalogue.of(call.membership.tenantId)).with(new Map([[agentType, agent]]));
+    const view = await this.#view(catalogue.describe(agentType, agent.entry), call.membership, catalogue);
+    const version = `${agent.revision}.${hashVersion(view)}`;
+    return isNew ? created(`agents/${agentType}`, version, view) : versioned(version, view);
+  }
+
+  async delete({ agentType, ...preconditions }: rest.AgentsDeleteInput, call: AgentsCall) {
+    await this.#options.writer.delete(call, agentType, preconditions);
+    return { status: 204 } as const;
   }
 
   async settings({ agentType }: rest.AgentsSettingsInput, { membership }: AgentsCall) {
@@ -50,6 +89,23 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
 
   async check({ agentType }: rest.AgentsCheckInput, { membership }: AgentsCall) {
     return { status: 200, body: await this.#options.check(agentType, membership) } as const;
+  }
+
+  async #view(agent: Agent, caller: Membership, catalogue: AgentCatalogue): Promise<Agent> {
+    const own = catalogue.tenantAgent(agent.agentType);
+    const described = own === undefined ? await this.#withMetering(agent, caller) : this.#withDefinition(agent, own, caller);
+    const settings = await this.#options.knownSettings(agent.agentType, caller, catalogue);
+    return this.#withProblem({ ...described, ...(settings && { settings }) }, caller, catalogue);
+  }
+
+  #withDefinition(agent: Agent, { entry, definition }: TenantAgent, caller: Membership): Agent {
+    const sandbox = startsPrograms(entry) ? this.#options.sandboxOf(agent.agentType) : undefined;
+    return {
+      ...agent,
+      ...(sandbox && { sandbox }),
+      ...(entry.runtime === "acp" && { meteredByProxy: sandbox?.state === "active" && hasProxiedKey(entry, {}, null) }),
+      ...(caller.may("credential:manage") && { definition }),
+    };
   }
 
   async #withMetering(agent: Agent, caller: Membership): Promise<Agent> {
@@ -62,8 +118,8 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
     return { ...agent, meteredByProxy: !usesSignIn && hasProxiedKey(entry, process.env, personal) };
   }
 
-  async #withProblem(agent: Agent, caller: Membership): Promise<Agent> {
-    const { catalogue, hasCredential } = this.#options;
+  async #withProblem(agent: Agent, caller: Membership, catalogue: AgentCatalogue): Promise<Agent> {
+    const { hasCredential } = this.#options;
     const problem = await catalogue.problem(agent.agentType, {
       env: process.env,
       hasCredential: (name) => hasCredential(caller, agent.agentType, name),

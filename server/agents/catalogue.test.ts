@@ -42,3 +42,14 @@ test("a key in the environment gives an assistant, which new sessions use; the f
     { agentType: "assistant", runtime: "acp", kind: "ensemble" },
   ]);
 });
+
+test("agents of the operator take precedence over those of a tenant, whose model never names a session with a variable", async () => {
+  const model = { runtime: "ensemble", api: "openai", url: "http://127.0.0.1:1/v1", model: "m", apiKey: "PATH" } as const;
+  const added = { definition: {}, revision: "1", entry: model, limits: { networks: [], mountsPaths: false }, problem: null };
+  const catalogue = new AgentCatalogue();
+  catalogue.readTenantAgents(async () => new Map(["echo", "mine"].map((agentType) => [agentType, added])));
+  const ofTenant = await catalogue.of("acme");
+  expect(ofTenant.list().flatMap(({ agentType, editable }) => (editable ? agentType : []))).toEqual(["mine"]);
+  expect([ofTenant.defaultType(), catalogue.defaultType()]).toEqual(["mine", "coding-agent"]);
+  expect(await ofTenant.titleFor("mine", { prompt: "Hello", answer: "Hi" }, async () => null, AbortSignal.abort())).toBeNull();
+});

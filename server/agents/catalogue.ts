@@ -11,6 +11,7 @@ import { personalCredentialNames } from "./personal-credential-names.ts";
 import type { Podium } from "./podium/podium.ts";
 import { secretNames, secretVariables } from "./secret-variables.ts";
 import { type SkillsFolder, skillsFolderOf } from "./skills-folder.ts";
+import type { TenantAgent, TenantAgentSource } from "./tenant-agent.ts";
 
 /** Agents available without configuration. */
 const BUILT_IN = {
@@ -34,10 +35,12 @@ export interface ModelEndpointState {
   readonly isAvailable: () => boolean;
 }
 
-/** Catalogue of the agent types that sessions can use. */
+/** Catalogue of the agent types that sessions can use. It has those of the operator; `of` returns it with those of a tenant. */
 export class AgentCatalogue {
   #entries: ReadonlyMap<string, AgentConfig> = new Map();
-  readonly #models = new ModelClient();
+  #tenantAgents: ReadonlyMap<string, TenantAgent> = new Map();
+  #source: TenantAgentSource = async () => new Map();
+  #models = new ModelClient();
   readonly #podium: Podium | null;
 
   /**
@@ -54,6 +57,36 @@ export class AgentCatalogue {
     this.#entries = new Map([...this.#entries, ...Object.entries(entries)]);
   }
 
+  /** Sets where `of` finds the agents of tenants. */
+  readTenantAgents(source: TenantAgentSource): void {
+    this.#source = source;
+  }
+
+  /**
+   * Returns the catalogue with the agents that a tenant has at present.
+   *
+   * @param agentType the only type that the caller needs. Nothing is read if it is one of the operator
+   */
+  async of(tenantId: string, agentType?: string): Promise<AgentCatalogue> {
+    return agentType !== undefined && this.#entries.has(agentType) ? this : this.with(await this.#source(tenantId));
+  }
+
+  /** Returns the catalogue with further agents of its tenant. Entries of the operator take precedence. */
+  with(agents: ReadonlyMap<string, TenantAgent>): AgentCatalogue {
+    const added = [...agents].filter(([agentType]) => !this.#entries.has(agentType) || this.#tenantAgents.has(agentType));
+    if (added.length === 0) return this;
+    const extended = new AgentCatalogue({}, this.#podium);
+    extended.#models = this.#models;
+    extended.#tenantAgents = new Map([...this.#tenantAgents, ...added]);
+    extended.#entries = new Map([...this.#entries, ...added.map(([agentType, { entry }]) => [agentType, entry] as const)]);
+    return extended;
+  }
+
+  /** Returns undefined unless the tenant has added the agent. */
+  tenantAgent(agentType: string): TenantAgent | undefined {
+    return this.#tenantAgents.get(agentType);
+  }
+
   /** All entries, by agent type. */
   get entries(): ReadonlyMap<string, AgentConfig> {
     return this.#entries;
@@ -61,29 +94,33 @@ export class AgentCatalogue {
 
   /** Returns the public description of all agents, sorted by type. */
   list(): Agent[] {
-    const defaultType = this.defaultType();
-    const agents = [...this.#entries].map(([agentType, entry]): Agent => {
-      const { title = agentType, description = "", runtime, pricing } = entry;
-      const personalCredentials = personalCredentialNames(entry);
-      return {
-        agentType,
-        title,
-        description,
-        runtime: runtime === "demo" ? "demo" : "acp",
-        kind: runtime,
-        isDefault: agentType === defaultType,
-        ...(runtime === "ensemble" ? { model: entry.model, models: offeredModels(entry) } : {}),
-        ...(pricing === undefined ? {} : { pricing }),
-        ...(personalCredentials.length === 0 ? {} : { personalCredentials }),
-      };
-    });
+    const agents = [...this.#entries].map(([agentType, entry]) => this.describe(agentType, entry));
     return agents.sort((left, right) => (left.agentType < right.agentType ? -1 : 1));
+  }
+
+  /** Returns the public description of one of the entries. */
+  describe(agentType: string, entry: AgentConfig): Agent {
+    const { title = agentType, description = "", runtime, pricing } = entry;
+    const personalCredentials = this.#tenantAgents.has(agentType) ? [] : personalCredentialNames(entry);
+    return {
+      agentType,
+      title,
+      description,
+      runtime: runtime === "demo" ? "demo" : "acp",
+      kind: runtime,
+      isDefault: agentType === this.defaultType(),
+      editable: this.#tenantAgents.has(agentType),
+      ...(runtime === "ensemble" ? { model: entry.model, models: offeredModels(entry) } : {}),
+      ...(pricing === undefined ? {} : { pricing }),
+      ...(personalCredentials.length === 0 ? {} : { personalCredentials }),
+    };
   }
 
   /** Returns what an agent lacks. See `problemOf`. */
   async problem(agentType: string, environment: AgentEnvironment): Promise<string | null> {
     const entry = this.#entries.get(agentType);
-    return entry === undefined ? null : problemOf(entry, environment);
+    const own = this.#tenantAgents.get(agentType);
+    return entry === undefined ? null : (own?.problem ?? problemOf(entry, environment, own !== undefined));
   }
 
   /** Returns the endpoints of the models that agents use, by agent type. */
@@ -114,10 +151,12 @@ export class AgentCatalogue {
     if (entry?.runtime !== "ensemble") return null;
     const credentials = new Map<string, string | null>();
     for (const name of secretNames(entry)) credentials.set(name, await keyOf(name));
-    if ([...credentials].some(([name, value]) => !(value ?? process.env[name]))) return null;
+    const limits = entry === own ? this.#tenantAgents.get(agentType)?.limits : undefined;
+    const variables = limits === undefined ? process.env : {};
+    if ([...credentials].some(([name, value]) => !(value ?? variables[name]))) return null;
     // Loaded on demand, because it needs the library of the Agent Client Protocol.
     const { requestTitle } = await import("./model/session-title.ts");
-    const endpoint = endpointOf(entry, (name) => credentials.get(name));
+    const endpoint = endpointOf(entry, (name) => credentials.get(name), limits);
     return requestTitle(this.#models, endpoint, turn, signal);
   }
 
@@ -132,13 +171,14 @@ export class AgentCatalogue {
   }
 
   /**
-   * Returns the agent type of sessions created without one: the first entry marked as `default`, else the first model agent, else
-   * `coding-agent`.
+   * Returns the agent type of sessions created without one: the first entry marked as `default`, those of the tenant first, else the
+   * operator's first model agent, else an agent of the tenant, else `coding-agent`.
    */
   defaultType(): string {
-    const entries = [...this.#entries];
-    const marked = entries.find(([, entry]) => entry.default === true);
-    return (marked ?? entries.find(([, entry]) => entry.runtime === "ensemble"))?.[0] ?? DEFAULT_TYPE;
+    const ofTenant = [...this.#entries].filter(([agentType]) => this.#tenantAgents.has(agentType));
+    const ofOperator = [...this.#entries].filter(([agentType]) => !this.#tenantAgents.has(agentType));
+    const marked = [...ofTenant, ...ofOperator].find(([, entry]) => entry.default === true);
+    return (marked ?? ofOperator.find(([, entry]) => entry.runtime === "ensemble") ?? ofTenant.at(-1))?.[0] ?? DEFAULT_TYPE;
   }
 
   /** Returns the price of a turn, or undefined if turns are free. */
@@ -176,7 +216,7 @@ export class AgentCatalogue {
   /** Returns the secrets that an agent type has from its entry. */
   secrets(agentType: string): string[] {
     const entry = this.#entries.get(agentType);
-    return entry === undefined ? [] : secretVariables(entry, process.env);
+    return entry === undefined || this.#tenantAgents.has(agentType) ? [] : secretVariables(entry, process.env);
   }
 
   /** Returns the MCP servers that an agent type has from its entry. */
@@ -205,6 +245,7 @@ export class AgentCatalogue {
   /** Whether an agent type can run commands of its choice on this machine. */
   runsCommands(agentType: string): boolean {
     const entry = this.#entries.get(agentType);
+    if (this.#tenantAgents.get(agentType)?.problem) return false;
     return entry?.runtime === "acp" || (entry?.runtime === "ensemble" && (entry.tools?.includes("run") ?? true));
   }
 

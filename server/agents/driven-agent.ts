@@ -61,9 +61,12 @@ async function runtimeOf(entry: AgentConfig, { models, podium }: SharedServices)
   }
 }
 
+/** Failure of a session whose agent was removed. */
+export const MISSING_AGENT = { code: "AGENT_NOT_FOUND", message: "The session's agent is no longer in the agent catalogue." } as const;
+
 const missing: AgentRuntime = {
   start: async () => {
-    throw new AgentError({ code: "AGENT_NOT_FOUND", message: "The session's agent is no longer in the agent catalogue." });
+    throw new AgentError(MISSING_AGENT);
   },
 };
 

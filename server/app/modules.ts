@@ -4,6 +4,7 @@ import { billingModule } from "../billing/billing-module.ts";
 import type { GatewayConnections } from "../cluster/drain/cluster-drain.ts";
 import { jobsModule } from "../core/modules/jobs-module.ts";
 import type { Module, ModuleContext, NamedModule } from "../core/modules/module.ts";
+import { createTenantAgents } from "../features/agents/create-tenant-agents.ts";
 import { auditModule } from "../features/audit/audit-module.ts";
 import { ConfigurationRecorder } from "../features/audit/configuration-recorder.ts";
 import { automationsModule } from "../features/automations/automations-module.ts";
@@ -84,6 +85,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     settings,
     integrations: repositories,
     credentials: credentials.store,
+    agentWriter: createTenantAgents(contextOf("agents"), parts, credentials.store),
     personal: credentials.personal,
     signInKeeper: credentials.signIns,
   });

@@ -23,7 +23,7 @@ const OWN_WORKSPACE = "This session has its own workspace. Start a new session t
 
 export interface EditorProjectsOptions {
   readonly layout: Layout;
-  readonly catalogue: Pick<AgentCatalogue, "entries">;
+  readonly catalogue: Pick<AgentCatalogue, "of">;
   /** Whether a tenant may use a folder, given as a real path. */
   readonly isPermitted: (tenantId: string, folder: string) => Promise<boolean>;
   /** Returns the paths of the gateway's data and secrets. */
@@ -48,9 +48,10 @@ export class EditorProjects {
 
   /** @param folderId see `AcpNewSessionMeta` */
   async decide(tenantId: string, agentType: string, cwd: string, folderId: string | undefined): Promise<ProjectDecision> {
+    const entry = (await this.#options.catalogue.of(tenantId, agentType)).entries.get(agentType);
     // Other runtimes use the editor's files and terminals, or none.
-    if (this.#options.catalogue.entries.get(agentType)?.runtime !== "acp") return { folder: null, notice: null };
-    if (folderId === undefined) return { folder: null, notice: this.#usesOwnDisk(agentType) ? noticeOf(UNPROVEN) : null };
+    if (entry?.runtime !== "acp") return { folder: null, notice: null };
+    if (folderId === undefined) return { folder: null, notice: knownAgentOf(entry) !== undefined ? noticeOf(UNPROVEN) : null };
     const folder = isAbsolute(cwd) ? await realpath(cwd).catch(() => null) : null;
     const isSame = folder !== null && (await folderIdOf(folder)) === folderId;
     const problem = isSame ? await this.#problemOf(tenantId, folder) : ELSEWHERE;
@@ -58,8 +59,9 @@ export class EditorProjects {
   }
 
   /** Returns the notice for an editor that loads a session which does not work in place. */
-  noticeOnLoad(agentType: string): string | null {
-    return this.#usesOwnDisk(agentType) ? noticeOf(OWN_WORKSPACE) : null;
+  async noticeOnLoad(tenantId: string, agentType: string): Promise<string | null> {
+    const entry = (await this.#options.catalogue.of(tenantId, agentType)).entries.get(agentType);
+    return entry !== undefined && knownAgentOf(entry) !== undefined ? noticeOf(OWN_WORKSPACE) : null;
   }
 
   /** Checks the project again whenever its agent starts. Add it after the source of `isolation`. */
@@ -71,11 +73,6 @@ export class EditorProjects {
     const supportFolder = resolve(this.#options.layout.workspace(id));
     return { supportFolder, isolation: isolation && { ...isolation, inPlace: { supportFolder } } };
   };
-
-  #usesOwnDisk(agentType: string): boolean {
-    const entry = this.#options.catalogue.entries.get(agentType);
-    return entry !== undefined && knownAgentOf(entry) !== undefined;
-  }
 
   async #problemOf(tenantId: string, folder: string): Promise<string | null> {
     const { layout, isPermitted, hiddenPaths } = this.#options;

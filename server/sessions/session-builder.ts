@@ -74,7 +74,10 @@ export class SessionBuilder {
     isNew: boolean,
   ): SessionRuntime {
     const { storage, catalogue, checkpoints, hosts, creditsFor, now, onTurn, onActivity, onQueued } = this.#options;
-    const entry = catalogue.outliving(record.agentType);
+    const { agentType } = record;
+    // The agents of a tenant can change while a session is loaded. All of them outlive the gateway.
+    const isHosted = !catalogue.entries.has(agentType) || catalogue.outliving(agentType) !== null;
+    const entry = async () => (await catalogue.of(tenantId, agentType)).outliving(agentType);
     const logger = this.#options.logger.child({ tenantId, sessionId: record.id });
     const files = new FileVersions(storage, record.id, { isNew, hasRunTurns: openTurns.hasRunTurns, project: record });
     const startInBackground = async (processId: string, command: string) => this.onBackgroundCommand?.(runtime, processId, command);
@@ -110,7 +113,7 @@ export class SessionBuilder {
       now,
       attachments: this.#attachments(tenantId, record.id, logger),
       storeScope: (credentialScope) => storage.transact({ kind: "registry", tenantId }, [setSessionFields(record.id, { credentialScope })]),
-      hosting: entry === null ? null : { hosts, entry, startInBackground, conversation: new EarlierConversation(storage, record.id) },
+      hosting: isHosted ? { hosts, entry, startInBackground, conversation: new EarlierConversation(storage, record.id) } : null,
       driver: {
         agent: catalogue.driven(record.agentType),
         files,
@@ -141,7 +144,7 @@ export class SessionBuilder {
     await lastSettings.load();
     const until = { epoch: record.epoch, seq: log.committedSeq };
     const choices = lastSettings.mayBeLogged ? await readChoices(storage, record.id, until, warningsTo(logger)) : NO_CHOICES;
-    return wantedSettings(choices, catalogue.settings(record.agentType));
+    return wantedSettings(choices, (await catalogue.of(log.tenantId, record.agentType)).settings(record.agentType));
   }
 
   #attachments(tenantId: string, sessionId: string, logger: Logger): AttachmentStore {

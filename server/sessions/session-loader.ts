@@ -55,6 +55,7 @@ export class SessionLoader {
     const { storage, owners } = this.#options;
     const stored = await readSession(storage, tenantId, sessionId);
     if (stored === null) throw sessionNotFound(sessionId);
+    const entry = (await this.#options.catalogue.of(tenantId, stored.agentType)).outliving(stored.agentType);
     const hydrated = await (owners ?? storage).hydrate(tenantId, sessionId);
     if (hydrated !== null) await this.#finishRestore(tenantId, stored);
     const row = await readSession(storage, tenantId, sessionId);
@@ -68,14 +69,14 @@ export class SessionLoader {
     const wasInterrupted = running !== null || LIVE_SESSION_STATUS.has(status);
     const query: Query = (sql, params) => storage.query({ kind: "session", sessionId }, sql, params);
     const open = wasInterrupted ? await readOpenTurn(query) : null;
-    const { hosts, catalogue } = this.#options;
+    const { hosts } = this.#options;
     // The entry of the agent may have changed since the former gateway started it.
-    const canContinue = LIVE_SESSION_STATUS.has(status) && runtime.outlivesGateway;
+    const canContinue = LIVE_SESSION_STATUS.has(status) && entry !== null;
     if (!canContinue) {
       if (hosts.has(sessionId)) await owners?.endInherited(sessionId);
       hosts.discard(sessionId);
     }
-    const former = hosts.take(sessionId, catalogue.outliving(record.agentType), this.#options.isolationOf?.(record.agentType));
+    const former = hosts.take(sessionId, entry, this.#options.isolationOf?.(record.agentType));
     // In a cluster, an agent on another machine may have received the prompt.
     if (former !== null || (owners === undefined && canContinue && status === "activating")) {
       const turn =

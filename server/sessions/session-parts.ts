@@ -85,7 +85,7 @@ export function createSessionParts(
   const budgets = new BudgetStore(storage);
   const credits = new CreditLedger(storage, budgets, now);
   const uploads = new Uploads({ storage, bucket: config.bucket, gate, gateways, log, now });
-  const provisions = new Provisions();
+  const provisions = new Provisions(catalogue);
   // The first source, because the others depend on it.
   provisions.add(async ({ session }) => ({ isolation: sandboxPolicy.isolationOf(session.agentType) }));
   provisions.add(async () => ({ networks: config.webhookNetworks }));
@@ -106,7 +106,7 @@ export function createSessionParts(
     releaseCredits: (...orphans) => credits.releaseOrphans(...orphans),
     creditsFor: (record, tenantId) => credits.forSession(tenantId, record.id, catalogue.pricing(record.agentType)),
     isWatched: (sessionId) => broadcaster.participants(sessionId).size > 0,
-    onTurn: (...turn) => observeTurn(context, ...turn),
+    onTurn: (...turn) => observeTurn(context, catalogue, ...turn),
     onLimitExceeded: ({ resource, killed }) => metrics.exceededLimits.inc({ resource, killed }),
     onActivity: (tenantId, session) => activity.changed(tenantId, session),
     onQueued: (sessionId, turn, position, sender) =>
@@ -148,6 +148,7 @@ export function createSessionParts(
 /** Reports the start of a turn. The returned function reports its end. */
 function observeTurn(
   { metrics, tracing, log }: ModuleContext,
+  catalogue: AgentCatalogue,
   tenantId: string,
   { id: sessionId, agentType }: SessionRecord,
   turnId: string,
@@ -162,7 +163,8 @@ function observeTurn(
   });
   return (outcome) => {
     metrics.runningTurns.dec();
-    metrics.turns.inc({ agent_type: agentType, outcome });
+    // Tenants choose the names of their agents, so these would make any number of series.
+    metrics.turns.inc({ agent_type: catalogue.entries.has(agentType) ? agentType : "(tenant)", outcome });
     log.info({ tenantId, sessionId, turnId, agentType, outcome }, "turn ended");
     span.end(outcome === "ok" || outcome === "stopped" ? undefined : outcome);
   };

@@ -1,4 +1,4 @@
-import { AgentsOperations } from "../agents/agents-operations.ts";
+import { AgentsOperations, type AgentWriter } from "../agents/agents-operations.ts";
 import { clusterStates } from "../agents/sandbox/policy/cluster-states.ts";
 import type { Module, ModuleContext } from "../core/modules/module.ts";
 import type { Member, Membership } from "../core/request/membership.ts";
@@ -56,6 +56,7 @@ export interface SessionsModuleOptions {
     /** Resolves with null if the tenant has no such credential. */
     read(tenantId: string, name: string): Promise<object | null>;
   };
+  readonly agentWriter: AgentWriter;
   readonly personal: PersonalLookup;
   readonly signInKeeper: SignInKeeper & { list(owner: null): Promise<{ readonly agentType: string; readonly folder: string }[]> };
 }
@@ -64,7 +65,7 @@ export interface SessionsModuleOptions {
 export function sessionsModule(
   { storage, gateways, config, secrets, log, now }: ModuleContext,
   parts: SessionParts,
-  { developerTenant, people, settings, integrations, credentials, personal, signInKeeper }: SessionsModuleOptions,
+  { developerTenant, people, settings, integrations, credentials, agentWriter, personal, signInKeeper }: SessionsModuleOptions,
 ) {
   const { catalogue, podium, broadcaster, activity, credits, directory, list, owners, provisions } = parts;
   const { layout } = storage;
@@ -107,9 +108,11 @@ export function sessionsModule(
     catalogue,
     broadcaster,
     activity,
-    titleFor: (tenantId, { agentType, createdBy: userId, credentialScope }, turn, signal) => {
-      const ofCreator = async (name: string) => (credentialScope === "shared" ? null : personal.find({ tenantId, userId }, name));
-      return catalogue.titleFor(agentType, turn, async (name) => (await ofCreator(name)) ?? credentials.find(tenantId, name), signal);
+    titleFor: async (tenantId, { agentType, createdBy: userId, credentialScope }, turn, signal) => {
+      const agents = await catalogue.of(tenantId, agentType);
+      const isShared = credentialScope === "shared" || agents.tenantAgent(agentType) !== undefined;
+      const ofCreator = async (name: string) => (isShared ? null : personal.find({ tenantId, userId }, name));
+      return agents.titleFor(agentType, turn, async (name) => (await ofCreator(name)) ?? credentials.find(tenantId, name), signal);
     },
     scopeOf,
     repositories: integrations.repositories,
@@ -165,6 +168,9 @@ export function sessionsModule(
       personalSignIns: new AgentSignInsOperations(signIns, { isPersonal: true }),
       agents: new AgentsOperations({
         catalogue,
+        writer: agentWriter,
+        knownSettings: (...agent) => offered.known(...agent),
+        sandboxOf: (agentType) => parts.sandboxPolicy.stateOf(agentType),
         check: (agentType, caller) => offered.check(agentType, caller),
         settings: (agentType, caller) => offered.read(agentType, caller),
         sandboxes: clusterStates(gateways, parts.sandboxPolicy),

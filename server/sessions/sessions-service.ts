@@ -116,7 +116,7 @@ export class SessionsService implements SessionsHandlers<SessionCall> {
     const defaults = projectId === undefined ? {} : await defaultsOf(tenantId, projectId);
     const agentType = given.agentType ?? defaults.agentType;
     if (agentType === undefined) throw invalidField("/agentType", "is required");
-    catalogue.check(agentType);
+    (await catalogue.of(tenantId, agentType)).check(agentType);
     const id = randomUUID();
     const wanted = chosenRepository(given, defaults);
     const repository = wanted.repository == null ? null : await repositories.find(tenantId, wanted.repository);

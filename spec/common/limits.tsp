@@ -404,6 +404,9 @@ enum Limit {
   /** Maximum number of MCP servers that are set for one session, for one agent of a tenant, or for a tenant. */
   @unit("servers") mcpServers: 20,
 
+  /** Maximum number of agents that a tenant adds. */
+  @unit("agents") tenantAgents: 100,
+
   /** Time without a request or an open stream after which an `/acp` connection over HTTP is closed. */
   @unit("ms") acpHttpIdle: 60000,
 

@@ -336,6 +336,113 @@ model AgentModel {
   pricing?: TokenPricing;
 }
 
+/**
+ * An agent that a tenant adds: a language model (`model`), a listed program (`programId`), or another program (`command`). It has exactly
+ * one of these fields. The fields have the meaning that they have in `AGENTS_FILE`, but never refer to variables of the gateway.
+ */
+model AgentDefinition {
+  /** Provider or protocol of the model's endpoint. Required with `model`. */
+  api?:
+    | "ensemble"
+    | "openai"
+    | "openai-responses"
+    | "anthropic"
+    | "gemini"
+    | "azure"
+    | "openrouter"
+    | "ollama"
+    | "llama.cpp";
+
+  /**
+   * Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of
+   * `INTEGRATION_NETWORKS`.
+   */
+  @pattern("^https?://[^\\s/?#@]+(/[^\\s?#]*)?$")
+  @maxLength(2000)
+  url?: string;
+
+  /** Name of the model, as the endpoint knows it. */
+  @minLength(1)
+  @maxLength(200)
+  `model`?: string;
+
+  /** Name of the model's deployment, for `azure` only. */
+  @minLength(1)
+  @maxLength(200)
+  deployment?: string;
+
+  /** Maximum number of tokens that the model can process in one request. */
+  @minValue(2000)
+  @maxValue(100000000)
+  contextTokens?: safeint;
+
+  /** Maximum number of tokens in one answer of the model. */
+  @minValue(1)
+  @maxValue(10000000)
+  outputTokens?: safeint;
+
+  /** Reasoning effort of sessions that choose none. */
+  reasoningEffort?: ReasoningEffort;
+
+  /** Models that a session can choose instead of `model`. */
+  @maxItems(100)
+  models?: ModelChoice[];
+
+  /** Name of the tenant's credential with the key of the model's endpoint. Without it no key is sent. */
+  apiKey?: CredentialName;
+
+  /** Further HTTP headers of each request to the model. Each names a credential of the tenant. */
+  secretHeaders?: Record<CredentialName>;
+
+  /** Tools of a model. Defaults to all of them. Without a sandbox, only `files` is available outside of development mode. */
+  @maxItems(3)
+  tools?: ("files" | "run" | "mcp")[];
+
+  /** Instructions for the model, in addition to those of the gateway. */
+  @maxLength(10000)
+  instructions?: string;
+
+  /** ID of a program that the gateway lists. */
+  @minLength(1)
+  @maxLength(100)
+  programId?: string;
+
+  /** Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`. */
+  @minLength(1)
+  @maxLength(4096)
+  command?: string;
+
+  /** Command-line arguments. Only with `command`. */
+  @maxItems(200)
+  args?: string[];
+
+  /** ID of the authentication method to use if the agent requires authentication. Only with `command`. */
+  @maxLength(200)
+  authMethod?: string;
+
+  /** Environment variables of a program. They are not encrypted: use `credentials` for secrets. */
+  env?: Record<string>;
+
+  /** Names of the tenant's credentials that the agent receives as environment variables. */
+  @maxItems(50)
+  credentials?: CredentialName[];
+
+  /** Display name. Defaults to the name of a listed program, else to the agent type. */
+  @minLength(1)
+  @maxLength(200)
+  title?: string;
+
+  /** Description shown to users. */
+  @maxLength(1000)
+  description?: string;
+
+  /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
+  defaultSettings?: SettingValues;
+
+  /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. */
+  default?: boolean;
+}
+
 /** An agent that sessions can be created with. */
 model Agent {
   agentType: AgentType;
@@ -378,4 +485,13 @@ model Agent {
 
   /** Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing. */
   problem?: string;
+
+  /** True if the tenant has added the agent, and can replace or delete it. False for built-in agents and those of the operator. */
+  editable?: boolean;
+
+  /** Definition of an editable agent. Present only for callers with the permission `credential:manage`. */
+  definition?: AgentDefinition;
+
+  /** Modes and options of a new session. Present only if the agent has reported them to this gateway in the last ten minutes. */
+  settings?: AgentSettings;
 }

@@ -29,6 +29,35 @@ model AgentCheck {
   durationMs: Count;
 }
 
+/** Request body for adding or replacing an agent. Other fields, such as `passEnv`, `pricing` and `sandbox`, fail with `INVALID_MESSAGE`. */
+model NewAgent {
+  ...AgentDefinition;
+
+  /**
+   * Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned.
+   */
+  @minLength(1)
+  @maxLength(16384)
+  key?: string;
+
+  /** Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned. */
+  keys?: Record<string>;
+}
+
+/** Data of the journal's entries about the agents of a tenant. Their subject is `agents/{agentType}`. */
+@journalEntries
+model AgentEntries {
+  /** An agent was added or replaced. */
+  `agent.changed`: {
+    agentType: AgentType;
+  };
+
+  /** An agent was deleted. */
+  `agent.deleted`: {
+    agentType: AgentType;
+  };
+}
+
 @route("/api/v1/agents")
 @tag("Agents")
 interface Agents {
@@ -36,6 +65,13 @@ interface Agents {
   @get
   @permission(Permission.sessionRead)
   list(...PageRequest): AgentPage | Problem;
+
+  /** Returns an agent. */
+  @get
+  @route("/{agentType}")
+  @permission(Permission.sessionRead)
+  @raises(ErrorCode.AGENT_NOT_FOUND)
+  read(@path agentType: AgentType): Versioned<Agent> | NotModified | Problem;
 
   /**
    * Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
@@ -58,4 +94,41 @@ interface Agents {
   @permission(Permission.sessionCreate)
   @raises(ErrorCode.AGENT_NOT_FOUND)
   check(@path agentType: AgentType): AgentCheck | Problem;
+
+  /**
+   * Adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with `CONFLICT` for the type of a built-in
+   * agent or one of the operator. A program requires a working sandbox or development mode, else the request fails with `FORBIDDEN`.
+   */
+  @put
+  @route("/{agentType}")
+  @permission(Permission.credentialManage)
+  @stepUp
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.STEP_UP_REQUIRED, ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT,
+    ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
+  )
+  write(@path agentType: AgentType, ...VersionedRequest, @body body: NewAgent): Versioned<Agent> | Created<Agent> | Problem;
+
+  /**
+   * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its sessions stay readable, and their next turns fail with
+   * `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
+   */
+  @delete
+  @route("/{agentType}")
+  @permission(Permission.credentialManage)
+  @stepUp
+  @raises(
+    ErrorCode.STEP_UP_REQUIRED, ErrorCode.AGENT_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED
+  )
+  delete(@path agentType: AgentType, ...VersionedRequest): Deleted | Problem;
+}
+
+/** Agents that tenants add. */
+@requirements("rest-v2")
+enum TenantAgentRules {
+  /**
+   * An agent that a tenant has added is listed as `editable`, and sessions can be created with it until it is deleted. No response contains
+   * its keys. Other agents can be neither replaced nor deleted.
+   */
+  `REST-TENANT-AGENT-1`,
 }

@@ -1,4 +1,4 @@
-import type { AgentCheck } from "#sdk";
+import type { AgentCheck, NewAgent } from "#sdk";
 import { accountText } from "../../shared/account-text.ts";
 import { agentList } from "../agent-list.ts";
 import { followSignIn } from "../agent-sign-in.ts";
@@ -6,6 +6,7 @@ import { collect } from "../collect.ts";
 import { CommandError, command } from "../command.ts";
 import { EXIT } from "../exit-codes.ts";
 import { listing, print } from "../output.ts";
+import { readSecret } from "../secret-input.ts";
 import { settingsTable } from "../settings-table.ts";
 import { COMMON } from "../shared-options.ts";
 import { oneLine } from "../style.ts";
@@ -22,6 +23,39 @@ function resultText({ ready, message, account }: AgentCheck): string {
 }
 
 export const COMMANDS = [
+  command({
+    name: "agents add",
+    about: "add a language model or a listed program to the tenant, or replace it",
+    details: "With --key, the key is asked for or read from standard input, and stored as that credential.",
+    example: "diminuendo agents add sonnet --api anthropic --model claude-sonnet-5-5 --key ANTHROPIC_API_KEY",
+    arguments: [{ name: "AGENT" }],
+    options: {
+      api: { type: "string", value: "API", about: "provider or protocol of the model, for example anthropic or openai" },
+      model: { type: "string", value: "NAME", about: "name of the model" },
+      endpoint: { type: "string", value: "URL", about: "base URL of the model; by default the provider's" },
+      program: { type: "string", value: "ID", about: "listed program in place of a model, for example claude-code" },
+      key: { type: "string", value: "NAME", about: "name of the credential for the key" },
+      ...COMMON,
+    },
+    async run({ args: [agentType], options: { api, model, endpoint: url, program: programId, key: name }, rest }) {
+      const key = name === undefined ? undefined : await readSecret("Key (not shown): ");
+      const secret = name === undefined ? {} : programId === undefined ? { apiKey: name, key } : { keys: { [name]: key } };
+      // The gateway checks the values.
+      const { body } = await rest.agents.write({ agentType, body: { api, model, url, programId, ...secret } as NewAgent });
+      return { json: body, note: `Stored the agent. Test it with: diminuendo agents check ${body.agentType}` };
+    },
+  }),
+  command({
+    name: "agents remove",
+    about: "delete an agent of the tenant",
+    example: "diminuendo agents remove sonnet",
+    arguments: [{ name: "AGENT" }],
+    options: COMMON,
+    async run({ args: [agentType], rest }) {
+      await rest.agents.delete({ agentType });
+      return { json: { agentType, deleted: true }, note: "Deleted the agent. Its credentials stay." };
+    },
+  }),
   command({
     name: "agents check",
     about: "test whether agents can be used",

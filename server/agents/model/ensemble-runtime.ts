@@ -51,10 +51,10 @@ export class EnsembleRuntime implements AgentRuntime {
     }
   }
 
-  #select({ provisions: { apiKey, headerCredentials = {} } }: AgentContext): Promise<ModelSelection> {
+  #select({ provisions: { apiKey, headerCredentials = {}, tenantLimits } }: AgentContext): Promise<ModelSelection> {
     const entry = this.#entry;
     const credentials = new Map(Object.entries(headerCredentials));
-    const endpoint = endpointOf(entry, (name) => (name === entry.apiKey ? apiKey : credentials.get(name)));
+    const endpoint = endpointOf(entry, (name) => (name === entry.apiKey ? apiKey : credentials.get(name)), tenantLimits);
     return ModelSelection.create({ choices: modelsOf(entry), endpoint, traitsOf: (model, mayLoad) => this.#models.traits(model, mayLoad) });
   }
 }

@@ -20,6 +20,8 @@ export interface ModelEndpoint {
   readonly headers?: Readonly<Record<string, string>>;
   /** Values in `headers` that no error may quote. */
   readonly secrets?: readonly string[];
+  /** Set if a tenant has chosen the URL: the private addresses and ranges that it may lead to. */
+  readonly networks?: readonly string[];
   /** Maximum time without any data from the endpoint, in ms. */
   readonly silenceMs: number;
 }

@@ -22,6 +22,7 @@ import type {
 import type { LogBody } from "../../../generated/runtime/handler-types.ts";
 import type { Isolation, PrivateHome } from "../process/isolation.ts";
 import type { Sandbox } from "../process/sandbox.ts";
+import type { TenantLimits } from "../tenant-agent.ts";
 import type { AgentSettings } from "./agent-settings.ts";
 import type { SignInContext } from "./sign-in-context.ts";
 import type { TurnHost } from "./turn-host.ts";
@@ -128,6 +129,8 @@ export interface AgentProvisions {
   readonly secrets: readonly string[];
   /** Instructions for the agent, which users do not see. Empty if there are none. */
   readonly instructions: string;
+  /** Set if the tenant has added the agent. It then receives nothing of the operator. */
+  readonly tenantLimits?: TenantLimits | undefined;
   /** Private addresses and ranges in which the session's MCP servers may be. None by default. */
   readonly networks?: readonly string[] | undefined;
   /** The gateway's own port. A sandbox reaches it only if its hosts permit that. */

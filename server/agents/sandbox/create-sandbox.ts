@@ -1,3 +1,4 @@
+import { basename } from "node:path";
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { withSignIns } from "../home/with-sign-ins.ts";
 import { NoSandbox } from "../process/no-sandbox.ts";
@@ -38,5 +39,10 @@ export function createSandbox(options: SandboxOptions): Sandbox {
   const isReplaced = (variable: string) => replacedVariables(keys).includes(variable);
   if (!isolation.sharesNetwork) parts.push(new SessionNetwork({ ...options, isolation, isReplaced, proxiedHosts: proxiedHosts(keys) }));
   if (share?.role !== "terminals" && hasModelKeys(keys)) parts.push(new KeyProxy(keys));
-  return withSignIns(new RunnerSandbox({ ...options, isolation, home, parts }, share), home, options.warn);
+  return withSignIns(new RunnerSandbox({ ...options, entry: mountedEntry(options), isolation, home, parts }, share), home, options.warn);
+}
+
+/** Returns the entry whose paths the sandbox contains. Those that a tenant names could lead to the operator's keys. */
+function mountedEntry({ entry, provisions: { tenantLimits } }: SandboxOptions): AgentConfig | undefined {
+  return entry?.runtime === "acp" && tenantLimits?.mountsPaths === false ? { ...entry, command: basename(entry.command), args: [] } : entry;
 }

@@ -20,7 +20,8 @@ export function checkServerFields(config: McpServerConfig, path: string): void {
   checkFields(config, SERVER_FIELDS, path);
 }
 
-function checkFields(value: object, known: Readonly<Record<string, true>>, path: string): void {
+/** Checks that an object has no other keys than `known`. @throws GatewayError INVALID_MESSAGE */
+export function checkFields(value: object, known: object, path: string): void {
   const unknown = Object.keys(value).find((name) => !Object.hasOwn(known, name));
   if (unknown === undefined) return;
   const names = Object.keys(known).join(", ");

@@ -1,4 +1,5 @@
 import { UNCHARGED_TURN_TABLES } from "../../billing/uncharged-turns-migration.ts";
+import { AGENT_TABLES } from "../../features/agents/agents-migration.ts";
 import { AUTOMATION_TABLES } from "../../features/automations/automations-migration.ts";
 import { PERSONAL_CREDENTIAL_TABLES } from "../../features/credentials/personal-migration.ts";
 import { TRANSFER_TABLES } from "../../features/import-export/transfers-migration.ts";
@@ -402,6 +403,7 @@ export const REGISTRY_MIGRATIONS: readonly string[] = [
   [MCP_SERVER_TABLES, CACHE_WRITE_COLUMN].join("\n"),
   PERSONAL_CREDENTIAL_TABLES,
   REPOSITORY_TABLES,
+  AGENT_TABLES,
 ];
 
 /** `data/sessions/{sessionId}/session.db` */

@@ -17,7 +17,7 @@ export interface AgentTurnsOptions extends RemoteTurnsOptions {
   readonly sessions: Pick<SessionsService, "createSession">;
   readonly background: Pick<BackgroundSessions, "summary">;
   readonly owners: Pick<OwnerCalls, "serve" | "reach">;
-  readonly catalogue: Pick<AgentCatalogue, "defaultType">;
+  readonly catalogue: Pick<AgentCatalogue, "of">;
   /** Returns the agent of a project's new sessions; undefined if it has none. */
   readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
 }
@@ -117,7 +117,7 @@ export class AgentTurns {
     requirePermission(owner, "session:create");
     const { name, projectId, metadata } = newSession;
     const ofProject = async () => (projectId === undefined ? undefined : defaultAgent(owner.tenantId, projectId));
-    const agentType = newSession.agentType ?? (await ofProject()) ?? catalogue.defaultType();
+    const agentType = newSession.agentType ?? (await ofProject()) ?? (await catalogue.of(owner.tenantId)).defaultType();
     const message = {
       type: "create_session",
       agentType,

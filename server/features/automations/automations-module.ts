@@ -50,7 +50,7 @@ export function automationsModule(
   };
   const automations = new Automations({ ...stores, directory });
   const reader = entryReader({ ...stores, broadcaster, memberOf, presentEntry: toEntry });
-  const checkAgent = (agentType: string) => void catalogue.check(agentType);
+  const checkAgent = async (agentType: string, tenantId: string) => (await catalogue.of(tenantId, agentType)).check(agentType);
   return {
     automations,
     agentTurns: agents,

@@ -1,11 +1,15 @@
 import { expect, test } from "vitest";
 import type { AgentPricing } from "../../../generated/gateway/types.ts";
+import { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { Definition } from "./automation.ts";
 import { checkCostLimit } from "./check-cost-limit.ts";
 
 const PRICES: Readonly<Record<string, AgentPricing>> = { priced: { reserve: "0", cost: { USD: "1" } }, free: { reserve: "0" } };
 const CHECKS = {
-  catalogue: { defaultType: () => "default", pricing: (agentType: string) => PRICES[agentType] },
+  catalogue: {
+    of: async () => new AgentCatalogue({ default: { runtime: "demo", script: "echo", default: true } }),
+    pricing: (agentType: string) => PRICES[agentType],
+  },
   defaultAgent: async () => "priced",
 };
 

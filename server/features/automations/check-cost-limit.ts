@@ -6,7 +6,7 @@ import { agentOf } from "./steps/step-prompt.ts";
 
 /** Knowledge of the gateway that the check of `maxCost` needs. */
 export interface CostLimitChecks {
-  readonly catalogue: Pick<AgentCatalogue, "defaultType" | "pricing">;
+  readonly catalogue: Pick<AgentCatalogue, "of" | "pricing">;
   /** Returns the agent of a project's new sessions; undefined if it has none. */
   readonly defaultAgent: (tenantId: string, projectId: string) => Promise<string | undefined>;
 }
@@ -44,7 +44,7 @@ export async function unlimitedAgents(
   const { maxCost, steps, agentType, projectId } = definition;
   if (maxCost === undefined) return [];
   const ofProject = async () => (projectId === undefined ? undefined : defaultAgent(tenantId, projectId));
-  const fallback = agentType ?? (await ofProject()) ?? catalogue.defaultType();
+  const fallback = agentType ?? (await ofProject()) ?? (await catalogue.of(tenantId)).defaultType();
   const agents = steps?.flatMap((step) => (step.type === "agent" ? [agentOf(step, steps) ?? fallback] : [])) ?? [fallback];
   const hasCost = agents.some((one) => costsCredits(catalogue.pricing(one)));
   return hasCost ? agents.filter((one) => catalogue.pricing(one) === undefined) : agents;

@@ -6,7 +6,7 @@ import { checkTriggers } from "./trigger-check.ts";
 /** Knowledge of the gateway that the check of an automation needs. */
 export interface DefinitionChecks {
   /** @throws GatewayError AGENT_NOT_FOUND */
-  readonly checkAgent: (agentType: string) => void;
+  readonly checkAgent: (agentType: string, tenantId: string) => Promise<void>;
   /** @throws GatewayError CONFIG_UNAVAILABLE */
   readonly hasProject: (tenantId: string, projectId: string) => Promise<boolean>;
   /** Returns the time in Unix milliseconds. */
@@ -25,10 +25,10 @@ export async function checkDefinition(definition: Definition, given: object, ten
   if (prompt !== undefined && steps !== undefined) throw invalidField("/steps", "must be omitted if there is a prompt");
   if ("steps" in given && steps !== undefined) {
     checkSteps(steps);
-    for (const step of steps) if (step.type === "agent" && step.agentType !== undefined) checkAgent(step.agentType);
+    for (const step of steps) if (step.type === "agent" && step.agentType !== undefined) await checkAgent(step.agentType, tenantId);
   }
   if ("triggers" in given) checkTriggers(triggers, now());
-  if ("agentType" in given && agentType !== undefined) checkAgent(agentType);
+  if ("agentType" in given && agentType !== undefined) await checkAgent(agentType, tenantId);
   if ("projectId" in given && projectId !== undefined && !(await hasProject(tenantId, projectId)))
     throw new GatewayError("NOT_FOUND", "The project does not exist.", {
       details: [{ path: "/projectId", message: "names no project" }],

@@ -21,11 +21,13 @@ export interface AgentCredentialsOptions {
 }
 
 /** Creates the source of the credentials and the sign-in that an agent receives: those of the session's creator, else the shared ones. */
-export function agentCredentials({ credentials, personal, signIns, claim, catalogue }: AgentCredentialsOptions): ProvisionSource {
+export function agentCredentials({ credentials, personal, signIns, claim, ...options }: AgentCredentialsOptions): ProvisionSource {
   return async (starting) => {
-    const { tenantId, session } = starting;
+    const { tenantId, session, tenantCatalogue } = starting;
+    const catalogue = tenantCatalogue ?? options.catalogue;
     const { agentType } = session;
-    const own = await claim(starting);
+    // The tenant chooses where its own agents send a key, so they receive neither one of a member nor a stored sign-in.
+    const own = tenantCatalogue ? null : await claim(starting);
     if (starting.isTerminal) return { isPersonal: own !== null };
     const find = (name: string) => {
       const credential = own?.credentials.find((one) => one.name === name);
@@ -49,7 +51,8 @@ export function agentCredentials({ credentials, personal, signIns, claim, catalo
       const value = await find(name);
       if (value !== null) headerCredentials[name] = value;
     }
-    const signInFolder = (own?.signIn ?? (hasModelKey(environment) ? null : await signIns.find(null, agentType)))?.folder;
+    const signInFolder = (own?.signIn ?? (tenantCatalogue || hasModelKey(environment) ? null : await signIns.find(null, agentType)))
+      ?.folder;
     const received = [
       ...Object.values(environment).filter((value) => value !== ""),
       ...headerSecrets({}, Object.values(headerCredentials)),

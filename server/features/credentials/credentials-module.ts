@@ -53,8 +53,11 @@ export function credentialsModule(
     operations: {
       credentials: new CredentialsOperations({
         credentials,
-        usersOf: (name) => catalogue.usersOf(name).map((agentType) => `agents/${agentType}`),
-        changed: (tenantId, name) => outdateAgents({ tenantId, agentTypes: catalogue.usersOf(name) }),
+        usersIn: async (tenantId) => {
+          const agents = await catalogue.of(tenantId);
+          return (name) => agents.usersOf(name).map((agentType) => `agents/${agentType}`);
+        },
+        changed: async (tenantId, name) => outdateAgents({ tenantId, agentTypes: (await catalogue.of(tenantId)).usersOf(name) }),
         rotation: new TenantsRotation({ rotation, storage, operators, sessions: directory, gateways }),
       }),
       personalCredentials: new PersonalCredentialsOperations({

@@ -7,10 +7,12 @@ import { actorOf } from "../settings/actor.ts";
 import type { CredentialRecord, Credentials } from "./credentials.ts";
 import type { TenantsRotation } from "./tenants-rotation.ts";
 
+/** Returns the paths of what uses a credential. */
+type UsersOf = (name: string) => string[];
+
 export interface CredentialsOperationsOptions {
   readonly credentials: Credentials;
-  /** Returns the paths of what uses a credential. */
-  readonly usersOf: (name: string) => string[];
+  readonly usersIn: (tenantId: string) => Promise<UsersOf>;
   /** Makes running agents use the current value of a credential. */
   readonly changed: (tenantId: string, name: string) => Promise<void>;
   readonly rotation: TenantsRotation;
@@ -29,12 +31,13 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
 
   async list({ limit, cursor }: rest.CredentialsListInput, { membership }: Call) {
     const { items, nextCursor } = await this.#options.credentials.list(membership.tenantId, limit, cursor);
-    return { status: 200, body: { items: items.map((record) => this.#view(record)), nextCursor } } as const;
+    const usersOf = await this.#options.usersIn(membership.tenantId);
+    return { status: 200, body: { items: items.map((record) => this.#view(record, usersOf)), nextCursor } } as const;
   }
 
   async read({ name }: rest.CredentialsReadInput, { membership }: Call) {
     const record = found(await this.#options.credentials.read(membership.tenantId, name), "credential");
-    return versioned(record.revision, this.#view(record));
+    return versioned(record.revision, this.#view(record, await this.#options.usersIn(membership.tenantId)));
   }
 
   async write({ name, body, ...preconditions }: rest.CredentialsWriteInput, { membership }: Call) {
@@ -46,7 +49,7 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
       check: (current) => checkPreconditions(preconditions, current?.revision ?? null, "credential"),
     });
     await this.#options.changed(membership.tenantId, name);
-    const view = this.#view(record);
+    const view = this.#view(record, await this.#options.usersIn(membership.tenantId));
     return isNew ? created(`credentials/${name}`, record.revision, view) : versioned(record.revision, view);
   }
 
@@ -68,9 +71,9 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
     return { status: 200, body: { keyId, reencrypted, unreadable: unreadable.length, examples } } as const;
   }
 
-  #view({ name, lastUsedAt, updatedAt, updatedBy }: CredentialRecord): Credential {
+  #view({ name, lastUsedAt, updatedAt, updatedBy }: CredentialRecord, usersOf: UsersOf): Credential {
     const lastUse = lastUsedAt === null ? {} : { lastUsedAt: new Date(lastUsedAt).toISOString() };
-    return { name, usedBy: this.#options.usersOf(name), ...lastUse, updatedAt, updatedBy };
+    return { name, usedBy: usersOf(name), ...lastUse, updatedAt, updatedBy };
   }
 }
 

@@ -89,7 +89,7 @@ async function importSessions(context: ImportContext, items: ImportedItems, shar
       if (originalId !== null) context.sessions.set(originalId, id);
       if (record === null || agentTypes.has(record.agentType)) continue;
       agentTypes.add(record.agentType);
-      if (isInCatalogue(context, record.agentType)) continue;
+      if (await isInCatalogue(context, record.agentType)) continue;
       const message = `This gateway has no agent "${record.agentType}". Its sessions can be read, and run turns once an operator adds it.`;
       tally.warn({ entry: originalId === null ? context.fileName : sessionEntries(originalId).session }, message);
     }

@@ -27,7 +27,7 @@ export interface TransferServices {
   /** Loads its code on first use. */
   readonly sessionStore: () => Promise<SessionStore>;
   readonly uploads: Pick<Uploads, "find" | "rows" | "list" | "store" | "purge" | "withLocalFile" | "usage">;
-  readonly catalogue: Pick<AgentCatalogue, "check" | "defaultType" | "pricing">;
+  readonly catalogue: Pick<AgentCatalogue, "of" | "pricing">;
   readonly directory: Pick<SessionDirectory, "find" | "openTenant" | "recovery">;
   readonly git: SessionGit;
   /** Takes a checkpoint on the gateway that owns a session. */

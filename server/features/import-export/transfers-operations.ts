@@ -95,8 +95,9 @@ export class ImportsOperations extends TransfersOperations<Import> implements re
   }
 
   async create({ body }: rest.ImportsCreateInput, call: Call) {
-    const { uploads, catalogue } = this.options;
+    const { uploads } = this.options;
     const { tenantId } = call.membership;
+    const catalogue = await this.options.catalogue.of(tenantId);
     const { dryRun, copyExisting, agentType = catalogue.defaultType() } = body;
     if (body.agentType !== undefined) catalogue.check(agentType);
     const file = await uploads.find(tenantId, body.fileId, importReader(call.membership));

@@ -23,7 +23,7 @@ export interface RoomsOperationsOptions {
   readonly agents: Pick<RoomAgents, "states">;
   readonly streams: EventStreams;
   readonly access: OpenAccess;
-  readonly catalogue: Pick<AgentCatalogue, "check">;
+  readonly catalogue: Pick<AgentCatalogue, "of">;
 }
 
 /** `/api/v1/rooms` */
@@ -115,7 +115,7 @@ export class RoomsOperations implements rest.RoomsOperations<Call> {
     return this.#in(call, async (tenant) => {
       // Loaded on demand, because it needs the compiler of schemas.
       const { RoomChanges } = await import("./room-changes.ts");
-      return run(new RoomChanges(tenant, call.membership, this.#options.catalogue));
+      return run(new RoomChanges(tenant, call.membership, await this.#options.catalogue.of(call.membership.tenantId)));
     });
   }
 }

@@ -19,10 +19,10 @@ export interface SkillsProvisionOptions {
  * If it fails, the agent starts with the skills that it had before.
  */
 export function skillsProvision({ skills, layout, folderOf, log }: SkillsProvisionOptions): ProvisionSource {
-  return async ({ tenantId, session, isTerminal }, { supportFolder }) => {
+  return async ({ tenantId, session, isTerminal, tenantCatalogue }, { supportFolder }) => {
     if (isTerminal) return {};
     const { id: sessionId, agentType, projectId } = session;
-    const { path, isRead } = folderOf(agentType);
+    const { path, isRead } = tenantCatalogue?.skillsFolder(agentType) ?? folderOf(agentType);
     const sessionLog = log.child({ tenantId, sessionId });
     let known: readonly { name: string; description: string; folder: string }[];
     try {

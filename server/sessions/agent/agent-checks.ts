@@ -27,7 +27,7 @@ const CHECK_MS = 25_000;
 const CHECKS_AT_ONCE = 4;
 
 export interface AgentChecksOptions {
-  readonly catalogue: Pick<AgentCatalogue, "check" | "driven">;
+  readonly catalogue: Pick<AgentCatalogue, "of">;
   readonly provisions: Pick<Provisions, "collect">;
   /** Without it, the key proxy rejects the requests of a check. */
   readonly ledger?: CheckLedger;
@@ -57,7 +57,7 @@ export class AgentChecks {
    * @throws GatewayError AGENT_NOT_FOUND
    */
   async check(agentType: string, caller: Caller, test = checkWithServers): Promise<AgentCheck> {
-    this.#options.catalogue.check(agentType);
+    (await this.#options.catalogue.of(caller.tenantId, agentType)).check(agentType);
     return this.#queue.execute(() => this.#check(agentType, caller, test));
   }
 
@@ -81,7 +81,7 @@ export class AgentChecks {
       await mkdir(workspace, { recursive: true });
       const provided = await provisions.collect({ tenantId, session, workspace, signal, deletesIn, filesPlaced: async () => undefined });
       secrets = new SecretValues(provided.secrets);
-      const { runtime, entry } = catalogue.driven(agentType);
+      const { runtime, entry } = (await catalogue.of(tenantId, agentType)).driven(agentType);
       charges = ledger && checkCharges(ledger, { tenantId, userId }, session.id, entry?.pricing);
       sandbox = createSandbox({
         entry,

@@ -24,8 +24,15 @@ interface Offer {
   readonly failure: TurnFailure | null;
 }
 
+interface CachedOffer {
+  readonly offer: Promise<Offer>;
+  readonly expiresAt: number;
+  /** Set once the agent has answered. */
+  settings?: AgentSettings;
+}
+
 export interface OfferedSettingsOptions {
-  readonly catalogue: Pick<AgentCatalogue, "settings">;
+  readonly catalogue: Pick<AgentCatalogue, "of">;
   readonly checks: Pick<AgentChecks, "check">;
   /** Returns null if the agent uses no key or sign-in of the caller. */
   readonly summaryFor: (caller: Caller, agentType: string) => Promise<PersonalSummary | null>;
@@ -38,7 +45,7 @@ export interface OfferedSettingsOptions {
 export class OfferedSettings {
   readonly #options: OfferedSettingsOptions;
   /** By tenant, agent type and personal keys, because the models can depend on the key. */
-  readonly #cache = new BoundedMap<string, { readonly offer: Promise<Offer>; readonly expiresAt: number }>(MAX_CACHED);
+  readonly #cache = new BoundedMap<string, CachedOffer>(MAX_CACHED);
 
   constructor(options: OfferedSettingsOptions) {
     this.#options = options;
@@ -46,25 +53,37 @@ export class OfferedSettings {
 
   /** Returns the settings of an agent in a new session. @throws GatewayError AGENT_NOT_FOUND, AGENT_UNAVAILABLE */
   async read(agentType: string, caller: Caller): Promise<AgentSettings> {
-    const key = `${caller.tenantId}/${agentType}/${(await this.#options.summaryFor(caller, agentType))?.revision ?? ""}`;
+    const key = await this.#keyOf(agentType, caller, await this.#options.catalogue.of(caller.tenantId, agentType));
     const now = this.#options.now();
     const cached = this.#cache.get(key);
-    const entry =
+    const entry: CachedOffer =
       cached !== undefined && cached.expiresAt > now ? cached : { offer: this.#ask(agentType, caller), expiresAt: now + CACHE_MS };
     this.#cache.set(key, entry);
     try {
-      return (await entry.offer).settings;
+      entry.settings = (await entry.offer).settings;
+      return entry.settings;
     } catch (error) {
       this.#cache.delete(key);
       throw error;
     }
   }
 
+  /** Returns what `read` has found out lately. @param catalogue that of the caller's tenant */
+  async known(agentType: string, caller: Caller, catalogue: AgentCatalogue): Promise<AgentSettings | undefined> {
+    const cached = this.#cache.get(await this.#keyOf(agentType, caller, catalogue));
+    return cached !== undefined && cached.expiresAt > this.#options.now() ? cached.settings : undefined;
+  }
+
+  async #keyOf(agentType: string, caller: Caller, catalogue: AgentCatalogue): Promise<string> {
+    const { revision = "" } = catalogue.tenantAgent(agentType) ?? (await this.#options.summaryFor(caller, agentType)) ?? {};
+    return `${caller.tenantId}/${agentType}/${revision}`;
+  }
+
   /** Tests an agent like `AgentChecks`, and whether it accepts the defaults of its entry. */
   async check(agentType: string, caller: Caller): Promise<AgentCheck> {
     const { checks, catalogue } = this.#options;
     const result = await checks.check(agentType, caller);
-    if (!result.ready || catalogue.settings(agentType) === undefined) return result;
+    if (!result.ready || (await catalogue.of(caller.tenantId, agentType)).settings(agentType) === undefined) return result;
     const failure = await this.#ask(agentType, caller).then(
       (offer) => offer.failure,
       ({ code, message }: GatewayError) => ({ code, message }),
@@ -77,7 +96,7 @@ export class OfferedSettings {
     let offer: Offer | undefined;
     const { message = "" } = await checks.check(agentType, caller, async (runtime, context) => {
       try {
-        offer = await offerOf(runtime, context, catalogue.settings(agentType));
+        offer = await offerOf(runtime, context, (await catalogue.of(caller.tenantId, agentType)).settings(agentType));
       } finally {
         await release(context.sessionId);
       }

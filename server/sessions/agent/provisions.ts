@@ -1,4 +1,6 @@
-import { type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { MISSING_AGENT } from "../../agents/driven-agent.ts";
+import { AgentError, type AgentProvisions, NO_PROVISIONS } from "../../agents/runtime/agent-runtime.ts";
 import { omitUndefined } from "../../core/util/omit-undefined.ts";
 import type { SessionRecord } from "../session-record.ts";
 
@@ -6,6 +8,8 @@ import type { SessionRecord } from "../session-record.ts";
 export interface StartingSession {
   readonly tenantId: string;
   readonly session: Readonly<SessionRecord>;
+  /** Set by `Provisions` if the tenant has added the agent: the catalogue that has it. All sources of one start see the same. */
+  readonly tenantCatalogue?: AgentCatalogue;
   /** Absolute path of the workspace. It exists. */
   readonly workspace: string;
   /**
@@ -33,6 +37,12 @@ export type ProvisionSource = (starting: StartingSession, earlier: AgentProvisio
 export class Provisions {
   readonly #sources: ProvisionSource[] = [];
   readonly #last: ProvisionSource[] = [];
+  readonly #catalogue: Pick<AgentCatalogue, "of"> | undefined;
+
+  /** @param catalogue without it, no agent counts as one of a tenant */
+  constructor(catalogue?: Pick<AgentCatalogue, "of">) {
+    this.#catalogue = catalogue;
+  }
 
   /** Adds a source. Sources run one after the other, in this order: later ones see what earlier ones did in the workspace. */
   add(source: ProvisionSource): void {
@@ -45,8 +55,16 @@ export class Provisions {
   }
 
   /** @throws AgentError */
-  async collect(starting: StartingSession): Promise<AgentProvisions> {
-    let all = NO_PROVISIONS;
+  async collect(given: StartingSession): Promise<AgentProvisions> {
+    const { agentType } = given.session;
+    const catalogue = await this.#catalogue?.of(given.tenantId, agentType);
+    if (catalogue?.entries.has(agentType) === false) throw new AgentError(MISSING_AGENT);
+    const own = catalogue?.tenantAgent(agentType);
+    if (own?.problem) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: own.problem }, { isSafe: true });
+    const starting = catalogue && own ? { ...given, tenantCatalogue: catalogue } : given;
+    let all = own
+      ? { ...NO_PROVISIONS, tenantLimits: own.limits, environment: given.isTerminal ? {} : (own.definition.env ?? {}) }
+      : NO_PROVISIONS;
     for (const source of [...this.#sources, ...this.#last]) all = merged(all, await source(starting, all));
     return all;
   }

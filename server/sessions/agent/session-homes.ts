@@ -61,8 +61,9 @@ export class SessionHomes {
   /** Follows the sources of the sandbox, of credentials and of sign-ins. */
   readonly provide: ProvisionSource = async (starting, earlier) => {
     const { layout, catalogue, env } = this.#options;
-    const { session, deletesIn } = starting;
-    const { entry } = catalogue.driven(session.agentType);
+    const { session, deletesIn, tenantCatalogue } = starting;
+    const { entry } = (tenantCatalogue ?? catalogue).driven(session.agentType);
+    const isOfOperator = tenantCatalogue === undefined;
     if (entry === undefined || !(await this.#needsHome(entry, starting, earlier))) return {};
     const [gatewayHome, { isolation }, warn] = [this.#gatewayHome, earlier, this.#warning(session.id)];
     const home = resolve(layout.home(typeof deletesIn === "object" ? deletesIn.sessionId : session.id));
@@ -82,7 +83,7 @@ export class SessionHomes {
     const operatorSettings = plan.settings.filter(
       ({ source }) => !ofEntries.some((folder) => isWithin(folder, resolve(source.folder, source.path))),
     );
-    const all = isolation === undefined ? [] : (await this.#operatorFiles(entry, true, undefined)).settings;
+    const all = isolation === undefined || !isOfOperator ? [] : (await this.#operatorFiles(entry, true, undefined)).settings;
     const otherSettings = all.filter(({ path }) => !operatorSettings.some((file) => file.path === path));
     return {
       // These replace the entry's own variables: all tenants would share a cache that it names.
@@ -91,7 +92,7 @@ export class SessionHomes {
         path: home,
         mounts: folders.map((path) => ({ source: path, target: path, isWritable: true })),
         ...(entry.runtime === "acp" && deletesIn === undefined ? { signIns: plan.signIns, operatorSettings, otherSettings } : {}),
-        ...(deletesIn === "shared" && hasMounts ? { mountsGatewayHome: true } : {}),
+        ...(deletesIn === "shared" && hasMounts && isOfOperator ? { mountsGatewayHome: true } : {}),
       },
     };
   };
@@ -136,7 +137,7 @@ export class SessionHomes {
   async #needsHome(entry: AgentConfig, { tenantId, session, deletesIn }: StartingSession, earlier: AgentProvisions): Promise<boolean> {
     const { layout, developerTenant, inheritsHome, tenantIds } = this.#options;
     if (entry.runtime === "podium" || (entry.runtime === "demo" && entry.script === "echo")) return false;
-    if (earlier.isolation !== undefined || typeof deletesIn === "object") return true;
+    if (earlier.isolation !== undefined || earlier.tenantLimits !== undefined || typeof deletesIn === "object") return true;
     if (entry.runtime === "demo" || deletesIn === "shared") return false;
     const hasCredentials = (entry.credentials ?? []).length > 0 || earlier.isPersonal === true || earlier.signInFolder !== undefined;
     // A session keeps its home, which has the agent's conversation.
@@ -187,6 +188,8 @@ export class SessionHomes {
     const [gatewayHome, named] = [this.#gatewayHome, namedFolders(entry, env)];
     const inherits = this.#inherits(entry, isolation?.isRequired === true);
     const situation = { entry, home, gatewayHome, inherits, isSandboxed: isolation !== undefined, named, shared };
+    if (earlier.tenantLimits !== undefined)
+      return findHomeSources({ ...situation, inherits: false, sharesSignIn: false, signInFolder: undefined });
     const sharesSignIn = (inheritsHome || !isolation?.isRequired) && !hasModelKey(earlier.environment);
     if (deletesIn !== "shared") return findHomeSources({ ...situation, sharesSignIn, signInFolder });
     const plan = planHome({ ...situation, sharesSignIn: true, signInFolder: undefined });

@@ -1,6 +1,7 @@
 import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { MISSING_AGENT } from "../../agents/driven-agent.ts";
 import type { PodiumAccess } from "../../agents/podium/podium.ts";
 import { AgentError, type BackgroundResult, type Conversation } from "../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../agents/runtime/turn-outcome.ts";
@@ -23,7 +24,8 @@ const HOST_OUTDATED: TurnFailure = { code: "AGENT_UNAVAILABLE", message: "The ga
 
 export interface RemoteDriverOptions extends Omit<AgentDriverOptions, "agent" | "log" | "pathOf" | "state"> {
   readonly hosts: Pick<AgentHosts, "own" | "podium">;
-  readonly entry: AgentConfig;
+  /** Returns the current entry of the agent; null if it is no longer in the catalogue. */
+  readonly entry: () => Promise<AgentConfig | null>;
   readonly log: SessionLog;
   readonly state: () => SessionState;
   readonly conversation: Conversation;
@@ -51,9 +53,13 @@ export class RemoteDriver implements SessionDriver, HostListener {
 
   async activate(): Promise<void> {
     const start = ++this.#start;
-    const { hosts, entry, mcpServers, report, warn } = this.#options;
+    const { hosts, mcpServers, report, warn } = this.#options;
     let link: HostLink;
+    let entry: AgentConfig | null;
     try {
+      entry = await this.#options.entry();
+      if (start !== this.#start) return;
+      if (entry === null) return report({ kind: "activation_failed", ...MISSING_AGENT });
       link = await hosts.own({ sessionId: this.#sessionId, entry });
     } catch (error) {
       warn("starting the agent host failed", error);

@@ -42,21 +42,21 @@ export class SessionMcpServersOperations implements rest.SessionMcpServersOperat
 /** `/api/v1/agents/{agentType}/mcp-servers` */
 export class AgentMcpServersOperations implements rest.AgentMcpServersOperations<Call> {
   readonly #servers: McpServers;
-  readonly #catalogue: Pick<AgentCatalogue, "check">;
+  readonly #catalogue: Pick<AgentCatalogue, "of">;
 
-  constructor(servers: McpServers, catalogue: Pick<AgentCatalogue, "check">) {
+  constructor(servers: McpServers, catalogue: Pick<AgentCatalogue, "of">) {
     this.#servers = servers;
     this.#catalogue = catalogue;
   }
 
   async list({ agentType, ...request }: rest.AgentMcpServersListInput, { membership }: Call) {
-    this.#catalogue.check(agentType);
+    (await this.#catalogue.of(membership.tenantId, agentType)).check(agentType);
     const servers = await this.#servers.list(membership.tenantId, { agentType });
     return { status: 200, body: pageByKey(request, servers, ({ name }) => name) } as const;
   }
 
   async write({ agentType, name, body }: rest.AgentMcpServersWriteInput, call: Call) {
-    this.#catalogue.check(agentType);
+    (await this.#catalogue.of(call.membership.tenantId, agentType)).check(agentType);
     return { status: 200, body: await this.#servers.write(call, { agentType }, name, body) } as const;
   }
 

@@ -21,7 +21,7 @@ import type { TenantMcpServers } from "./tenant-mcp-servers.ts";
 export interface McpServersOptions {
   readonly store: McpServerStore;
   readonly ofTenant: Pick<TenantMcpServers, "open">;
-  readonly catalogue: Pick<AgentCatalogue, "mcpServers" | "mcpRejection">;
+  readonly catalogue: Pick<AgentCatalogue, "mcpServers" | "of">;
   /** Private addresses and ranges in which servers may be. */
   readonly networks: readonly string[];
 }
@@ -148,7 +148,7 @@ export class McpServers {
     if (jsonBytes(servers) > LIMITS.mcpServersBytes) throw invalidField(at, `must not exceed ${LIMITS.mcpServersBytes} bytes as JSON`);
     for (const [path, config] of servers) {
       checkServerFields(config, at + path);
-      const rejection = catalogue.mcpRejection(agentType, transportOf(config));
+      const rejection = (await catalogue.of(membership.tenantId, agentType)).mcpRejection(agentType, transportOf(config));
       if (rejection === null) continue;
       const field = config.url === undefined ? "command" : "url";
       throw invalidField(`${at}${path}/${field}`, `cannot be used: ${rejection}`, `The MCP server cannot be used: ${rejection}.`);
@@ -170,11 +170,12 @@ export class McpServers {
       throw invalidField("/mcpServerNames", `must not give the session more than ${LIMITS.mcpServers} servers`);
     }
     const servers = await store.list(tenantId, TENANT);
+    const agents = await catalogue.of(tenantId, agentType);
     for (const [index, name] of names.entries()) {
       const server = servers.find((one) => one.name === name);
       const own = others.includes(name) ? "the session has its own server of that name" : null;
       const rejection =
-        server === undefined ? "the tenant has no such server" : (own ?? catalogue.mcpRejection(agentType, server.summary.type));
+        server === undefined ? "the tenant has no such server" : (own ?? agents.mcpRejection(agentType, server.summary.type));
       if (rejection === null) continue;
       throw invalidField(
         `/mcpServerNames/${index}`,
@@ -216,7 +217,7 @@ export class McpServers {
       view: { name, source: "session", ...summary, ofTenant: true, secretNames: [...summary.secretNames, ...Object.keys(credentials)] },
       open: async () => {
         // The server may have been replaced since the session chose it.
-        const rejection = this.#options.catalogue.mcpRejection(agentType, summary.type);
+        const rejection = (await this.#options.catalogue.of(tenantId, agentType)).mcpRejection(agentType, summary.type);
         if (rejection === null) return this.#options.ofTenant.open(tenantId, server).catch((error: unknown) => unreadable(name, error));
         throw new AgentError(
           { code: "AGENT_UNAVAILABLE", message: `The MCP server ${name} cannot be used: ${rejection}.` },

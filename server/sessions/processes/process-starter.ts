@@ -51,7 +51,7 @@ export class ProcessStarter {
     const { tenantId } = session.log;
     const { record } = session;
     checkOpen(session);
-    const entry = this.#entryOf(record.agentType);
+    const entry = this.#entryOf(record.agentType, await this.#options.catalogue.of(tenantId, record.agentType));
     this.#checkLimit(tenantId);
     this.#starting.set(process.id, tenantId);
     try {
@@ -80,8 +80,8 @@ export class ProcessStarter {
     }
   }
 
-  #entryOf(agentType: string): ProcessOrder["entry"] {
-    const { catalogue, sandboxPolicy, isDevelopment } = this.#options;
+  #entryOf(agentType: string, catalogue: SessionParts["catalogue"]): ProcessOrder["entry"] {
+    const { sandboxPolicy, isDevelopment } = this.#options;
     const { entry } = catalogue.driven(agentType);
     if (entry === undefined) throw new GatewayError("INVALID_STATE", "The session's agent is no longer in the agent catalogue.");
     if (entry.runtime === "podium") throw new GatewayError("INVALID_STATE", "The session's agent runs on Podium, which has no terminals.");

@@ -81,7 +81,13 @@ export class SessionMethods {
     checkOpenParams(params);
     await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
     // Other keys of `_meta` are not validated, and must not reach the session.
-    const { agentType = catalogue.defaultType(), name, projectId, metadata, folderId } = newSessionMeta(params._meta);
+    const {
+      agentType = (await catalogue.of(caller.member.tenantId)).defaultType(),
+      name,
+      projectId,
+      metadata,
+      folderId,
+    } = newSessionMeta(params._meta);
     const { folder, notice } = await this.#options.projects.decide(caller.member.tenantId, agentType, params.cwd, folderId);
     const { session: created } = await sessions.createSession(
       // An editor has its own files.
@@ -184,9 +190,10 @@ export class SessionMethods {
     checkOpenParams(params);
     if (caller.member.may("session:write")) await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
     const session = await this.find(caller, params.sessionId);
-    const activation = this.#activate(session, caller, params.mcpServers ?? []);
     const { inPlaceFolder, agentType } = session.record;
-    const notice = how.isLoad && inPlaceFolder === null ? this.#options.projects.noticeOnLoad(agentType) : null;
+    const { projects } = this.#options;
+    const notice = how.isLoad && inPlaceFolder === null ? await projects.noticeOnLoad(caller.member.tenantId, agentType) : null;
+    const activation = this.#activate(session, caller, params.mcpServers ?? []);
     const opened = await this.#open(session, caller, { ...how, cwd: params.cwd, notice });
     // A client that resumes from a cursor already knows the agent's settings and does not have to wait for it.
     if (how.isLoad || how.cursor.afterSeq === undefined) await activation;

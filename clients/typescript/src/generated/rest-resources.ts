@@ -127,6 +127,7 @@ import type {
   MessagePage,
   ModelList,
   ModelListRequest,
+  NewAgent,
   NewAnswer,
   NewApiKey,
   NewAutomation,
@@ -912,12 +913,33 @@ export interface AgentsListParams {
   readonly cursor?: Cursor;
 }
 
+export interface AgentsReadParams {
+  readonly agentType: AgentType;
+}
+
 export interface AgentsSettingsParams {
   readonly agentType: AgentType;
 }
 
 export interface AgentsCheckParams {
   readonly agentType: AgentType;
+}
+
+export interface AgentsWriteParams {
+  readonly agentType: AgentType;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
+  readonly body: NewAgent;
+}
+
+export interface AgentsDeleteParams {
+  readonly agentType: AgentType;
+  /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
+  readonly ifMatch?: string;
+  /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
+  readonly ifNoneMatch?: string;
 }
 
 export interface AgentSignInsStartParams {
@@ -3065,6 +3087,15 @@ export class AgentsRest {
   }
 
   /**
+   * Returns an agent.
+   *
+   * Requires `session:read`. `GET /api/v1/agents/{agentType}`.
+   */
+  read(input: AgentsReadParams, options?: RequestOptions): Promise<Answer<Agent>> {
+    return this.#rest.request<Agent>({"method":"GET","path":"/api/v1/agents/{agentType}","body":"json"}, input, options);
+  }
+
+  /**
    * Returns the modes and options that an agent offers, with the values of a new session. Starts the agent with the credentials of the
    * caller, else the tenant, which takes up to 25 seconds, and keeps the result for ten minutes. Sends no prompt.
    *
@@ -3082,6 +3113,26 @@ export class AgentsRest {
    */
   check(input: AgentsCheckParams, options?: RequestOptions): Promise<Answer<AgentCheck>> {
     return this.#rest.request<AgentCheck>({"method":"POST","path":"/api/v1/agents/{agentType}/check","body":"json"}, input, options);
+  }
+
+  /**
+   * Adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with `CONFLICT` for the type of a built-in
+   * agent or one of the operator. A program requires a working sandbox or development mode, else the request fails with `FORBIDDEN`.
+   *
+   * Requires `credential:manage`. `PUT /api/v1/agents/{agentType}`.
+   */
+  write(input: AgentsWriteParams, options?: RequestOptions): Promise<Answer<Agent>> {
+    return this.#rest.request<Agent>({"method":"PUT","path":"/api/v1/agents/{agentType}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[200,201]}, input, options);
+  }
+
+  /**
+   * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its sessions stay readable, and their next turns fail with
+   * `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
+   *
+   * Requires `credential:manage`. `DELETE /api/v1/agents/{agentType}`.
+   */
+  delete(input: AgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 

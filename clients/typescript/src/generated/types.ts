@@ -125,6 +125,12 @@ export interface Agent {
   personalCredentials?: string[];
   /** Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing. */
   problem?: string;
+  /** True if the tenant has added the agent, and can replace or delete it. False for built-in agents and those of the operator. */
+  editable?: boolean;
+  /** Definition of an editable agent. Present only for callers with the permission `credential:manage`. */
+  definition?: AgentDefinition;
+  /** Modes and options of a new session. Present only if the agent has reported them to this gateway in the last ten minutes. */
+  settings?: AgentSettings;
 }
 
 /** Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in. */
@@ -164,6 +170,60 @@ export interface AgentCommand {
   description: string;
   /** Description of the text that the command expects after its name. */
   hint?: string;
+}
+
+/**
+ * An agent that a tenant adds: a language model (`model`), a listed program (`programId`), or another program (`command`). It has exactly
+ * one of these fields. The fields have the meaning that they have in `AGENTS_FILE`, but never refer to variables of the gateway.
+ */
+export interface AgentDefinition {
+  /** Provider or protocol of the model's endpoint. Required with `model`. */
+  api?: "ensemble" | "openai" | "openai-responses" | "anthropic" | "gemini" | "azure" | "openrouter" | "ollama" | "llama.cpp";
+  /**
+   * Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of
+   * `INTEGRATION_NETWORKS`.
+   */
+  url?: string;
+  /** Name of the model, as the endpoint knows it. */
+  model?: string;
+  /** Name of the model's deployment, for `azure` only. */
+  deployment?: string;
+  /** Maximum number of tokens that the model can process in one request. */
+  contextTokens?: number;
+  /** Maximum number of tokens in one answer of the model. */
+  outputTokens?: number;
+  /** Reasoning effort of sessions that choose none. */
+  reasoningEffort?: ReasoningEffort;
+  /** Models that a session can choose instead of `model`. */
+  models?: ModelChoice[];
+  /** Name of the tenant's credential with the key of the model's endpoint. Without it no key is sent. */
+  apiKey?: CredentialName;
+  /** Further HTTP headers of each request to the model. Each names a credential of the tenant. */
+  secretHeaders?: Record<string, CredentialName>;
+  /** Tools of a model. Defaults to all of them. Without a sandbox, only `files` is available outside of development mode. */
+  tools?: ("files" | "run" | "mcp")[];
+  /** Instructions for the model, in addition to those of the gateway. */
+  instructions?: string;
+  /** ID of a program that the gateway lists. */
+  programId?: string;
+  /** Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`. */
+  command?: string;
+  /** Command-line arguments. Only with `command`. */
+  args?: string[];
+  /** ID of the authentication method to use if the agent requires authentication. Only with `command`. */
+  authMethod?: string;
+  /** Environment variables of a program. They are not encrypted: use `credentials` for secrets. */
+  env?: Record<string, string>;
+  /** Names of the tenant's credentials that the agent receives as environment variables. */
+  credentials?: CredentialName[];
+  /** Display name. Defaults to the name of a listed program, else to the agent type. */
+  title?: string;
+  /** Description shown to users. */
+  description?: string;
+  /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
+  defaultSettings?: SettingValues;
+  /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. */
+  default?: boolean;
 }
 
 /**
@@ -3040,6 +3100,14 @@ export interface JournalData {
     /** Whether the pull request was created, and not updated. */
     isNew: boolean;
   };
+  /** An agent was added or replaced. */
+  "agent.changed": {
+    agentType: AgentType;
+  };
+  /** An agent was deleted. */
+  "agent.deleted": {
+    agentType: AgentType;
+  };
   /** An MCP server was added or replaced. */
   "mcp_server.changed": {
     name: McpServerName;
@@ -3544,6 +3612,28 @@ export interface MessagePage {
   nextCursor: Cursor | null;
 }
 
+/** A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry. */
+export interface ModelChoice {
+  /** Name of the model, as the endpoint knows it. */
+  model: string;
+  /** Name of the model's deployment, for `azure` only. Defaults to the name of the model. */
+  deployment?: string;
+  /**
+   * Maximum number of tokens that the model can process in one request. For `llama.cpp` and `ollama`, the context size of the server is
+   * the default and the maximum. Otherwise defaults to `modelContext`.
+   */
+  contextTokens?: number;
+  /**
+   * Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the
+   * endpoint.
+   */
+  outputTokens?: number;
+  /** Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected. */
+  reasoningEffort?: ReasoningEffort;
+  /** Display name. Defaults to the name of the model. */
+  title?: string;
+}
+
 /** The language models of a provider. */
 export interface ModelList {
   /** Up to 1,000 models, the newest first if the provider lists dates. Omits models that are known not to answer prompts. */
@@ -3594,6 +3684,61 @@ export interface ModelUsage {
   credits?: Decimal;
   /** Price of these tokens in a turn that is not charged. Absent if they have no price by themselves. */
   unchargedCredits?: Decimal;
+}
+
+/** Request body for adding or replacing an agent. Other fields, such as `passEnv`, `pricing` and `sandbox`, fail with `INVALID_MESSAGE`. */
+export interface NewAgent {
+  /** Provider or protocol of the model's endpoint. Required with `model`. */
+  api?: "ensemble" | "openai" | "openai-responses" | "anthropic" | "gemini" | "azure" | "openrouter" | "ollama" | "llama.cpp";
+  /**
+   * Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of
+   * `INTEGRATION_NETWORKS`.
+   */
+  url?: string;
+  /** Name of the model, as the endpoint knows it. */
+  model?: string;
+  /** Name of the model's deployment, for `azure` only. */
+  deployment?: string;
+  /** Maximum number of tokens that the model can process in one request. */
+  contextTokens?: number;
+  /** Maximum number of tokens in one answer of the model. */
+  outputTokens?: number;
+  /** Reasoning effort of sessions that choose none. */
+  reasoningEffort?: ReasoningEffort;
+  /** Models that a session can choose instead of `model`. */
+  models?: ModelChoice[];
+  /** Name of the tenant's credential with the key of the model's endpoint. Without it no key is sent. */
+  apiKey?: CredentialName;
+  /** Further HTTP headers of each request to the model. Each names a credential of the tenant. */
+  secretHeaders?: Record<string, CredentialName>;
+  /** Tools of a model. Defaults to all of them. Without a sandbox, only `files` is available outside of development mode. */
+  tools?: ("files" | "run" | "mcp")[];
+  /** Instructions for the model, in addition to those of the gateway. */
+  instructions?: string;
+  /** ID of a program that the gateway lists. */
+  programId?: string;
+  /** Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`. */
+  command?: string;
+  /** Command-line arguments. Only with `command`. */
+  args?: string[];
+  /** ID of the authentication method to use if the agent requires authentication. Only with `command`. */
+  authMethod?: string;
+  /** Environment variables of a program. They are not encrypted: use `credentials` for secrets. */
+  env?: Record<string, string>;
+  /** Names of the tenant's credentials that the agent receives as environment variables. */
+  credentials?: CredentialName[];
+  /** Display name. Defaults to the name of a listed program, else to the agent type. */
+  title?: string;
+  /** Description shown to users. */
+  description?: string;
+  /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
+  defaultSettings?: SettingValues;
+  /** Whether this is the tenant's default agent. If several are marked, the one that was written last is used. */
+  default?: boolean;
+  /** Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned. */
+  key?: string;
+  /** Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned. */
+  keys?: Record<string, string>;
 }
 
 /** Request body for answering a question or permission request. */
@@ -4539,6 +4684,9 @@ export interface Readiness {
   /** Results for the individual dependencies. */
   checks: DependencyCheck[];
 }
+
+/** Amount of reasoning that a model does before it answers. */
+export type ReasoningEffort = "none" | "minimal" | "low" | "medium" | "high" | "xhigh" | "max";
 
 /** A run of an automation. */
 export interface RecordedRun {

@@ -5,6 +5,7 @@ import { pricingOf } from "../../../core/util/model-pricing.ts";
 import { omitUndefined } from "../../../core/util/omit-undefined.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import { headerSecrets } from "../../secret-variables.ts";
+import type { TenantLimits } from "../../tenant-agent.ts";
 import type { ModelEndpoint } from "../model-request.ts";
 import { addressOf, PROVIDERS } from "./providers.ts";
 
@@ -34,22 +35,37 @@ export function offeredModels(entry: EnsembleAgent): AgentModel[] {
  * Returns the endpoint of an entry's default model.
  *
  * @param credentialOf returns a credential of the tenant, which takes precedence over the gateway's variable of that name
+ * @param limits set for an agent of a tenant, which never uses the gateway's variables
  * @throws AgentError if a secret is missing
  */
-export function endpointOf(entry: EnsembleAgent, credentialOf: (name: string) => string | null | undefined): ModelEndpoint {
+export function endpointOf(
+  entry: EnsembleAgent,
+  credentialOf: (name: string) => string | null | undefined,
+  limits?: TenantLimits,
+): ModelEndpoint {
   const { apiKey, secretHeaders = {}, silenceMs = LIMITS.agentSilence } = entry;
   const secretOf = (name: string): string => {
-    const value = credentialOf(name) ?? process.env[name];
+    const value = credentialOf(name) ?? (limits === undefined ? process.env[name] : undefined);
     if (value) return value;
     const what = name === apiKey ? "The key" : "A secret header";
-    const message = `${what} of the agent's model is missing. Store the credential ${name}, or set this variable of the gateway.`;
+    const alternative = limits === undefined ? ", or set this variable of the gateway" : "";
+    const message = `${what} of the agent's model is missing. Store the credential ${name}${alternative}.`;
     throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
   };
   const key = apiKey === undefined ? null : secretOf(apiKey);
   const resolved = Object.fromEntries(Object.entries(secretHeaders).map(([header, name]) => [header, secretOf(name)]));
   const [{ model, deployment }] = modelsOf(entry);
   const secrets = headerSecrets(entry, Object.values(resolved));
-  return { ...addressOf(entry), model, deployment, key, headers: { ...entry.headers, ...resolved }, secrets, silenceMs };
+  return {
+    ...addressOf(entry),
+    model,
+    deployment,
+    key,
+    headers: { ...entry.headers, ...resolved },
+    secrets,
+    silenceMs,
+    ...(limits && { networks: limits.networks }),
+  };
 }
 
 /** Returns the settings of a valid entry that its provider cannot honour, each as a sentence. Pure. */

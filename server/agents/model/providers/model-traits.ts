@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { ModelEndpoint, ModelTraits } from "../model-request.ts";
+import { fetchWithin } from "../requests/endpoint-fetch.ts";
 import { withHeaders } from "./language-model.ts";
 import { OllamaApi } from "./ollama-api.ts";
 import { PROVIDERS, type Provider } from "./providers.ts";
@@ -56,7 +57,7 @@ function rootOf({ url }: ModelEndpoint): string {
 }
 
 function authorizedFetch(endpoint: ModelEndpoint): typeof fetch {
-  const send = withHeaders(endpoint, fetch);
+  const send = withHeaders(endpoint, fetchWithin(endpoint.networks));
   return (input, init) => {
     const headers = new Headers(init?.headers);
     headers.set("authorization", `Bearer ${endpoint.key}`);

@@ -1,4 +1,6 @@
 import { CircuitState, ConsecutiveBreaker, circuitBreaker, handleWhen } from "cockatiel";
+import { HostNotPermittedError, restrictedRequest, streamingFetch } from "../../../core/security/restricted-fetch.ts";
+import type { ModelEndpoint } from "../model-request.ts";
 
 /** Number of failures in a row after which an endpoint counts as unavailable. */
 const FAILURES = 5;
@@ -53,10 +55,11 @@ export class EndpointFetch {
     return [...this.#breakers].flatMap(([url, { state }]) => (state === CircuitState.Closed ? [] : [url]));
   }
 
-  /** Returns a function like `fetch` for an endpoint. */
-  of(url: string, timeoutMs: number, isOutage: OutageTest = isServerError): typeof fetch {
-    const breaker = this.#breakerOf(url);
-    return async (input, init) => (await breaker.execute(() => send(input, init, timeoutMs, isOutage))).response;
+  /** Returns a function like `fetch` for an endpoint. @param networks see `ModelEndpoint.networks` */
+  of(url: string, timeoutMs: number, isOutage: OutageTest = isServerError, networks?: ModelEndpoint["networks"]): typeof fetch {
+    // Failures of a tenant's agent must not pause those of the operator.
+    const breaker = this.#breakerOf(networks === undefined ? url : `tenant ${url}`);
+    return async (input, init) => (await breaker.execute(() => send(fetchWithin(networks), input, init, timeoutMs, isOutage))).response;
   }
 
   #breakerOf(url: string): ReturnType<typeof circuitBreaker> {
@@ -71,8 +74,20 @@ export class EndpointFetch {
   }
 }
 
+/** Returns a function like `fetch` that obeys `ModelEndpoint.networks`. */
+export function fetchWithin(networks: ModelEndpoint["networks"]): typeof fetch {
+  if (networks === undefined) return fetch;
+  const restricted = streamingFetch(restrictedRequest(networks));
+  return (input, init) =>
+    restricted(input instanceof Request ? input.url : input, init).catch((cause: unknown) => {
+      // The clients of the providers recognize a failed connection by this error.
+      throw cause instanceof HostNotPermittedError || init?.signal?.aborted ? cause : new TypeError("fetch failed", { cause });
+    });
+}
+
 /** Whether an error says nothing about the endpoint's availability. */
 function isExpected(error: unknown): boolean {
+  if (error instanceof HostNotPermittedError) return true;
   return error instanceof RedirectError || error instanceof RejectionError || (error instanceof Error && error.name === "AbortError");
 }
 
@@ -82,6 +97,7 @@ export function isServerError({ status }: Response): boolean {
 }
 
 async function send(
+  request: typeof fetch,
   input: Parameters<typeof fetch>[0],
   init: RequestInit | undefined,
   timeoutMs: number,
@@ -91,7 +107,7 @@ async function send(
   const timer = setTimeout(() => late.abort(new SilenceError(timeoutMs)), timeoutMs);
   try {
     const signal = AbortSignal.any([late.signal, ...(init?.signal ? [init.signal] : [])]);
-    const response = await fetch(input, { ...init, redirect: "manual", signal });
+    const response = await request(input, { ...init, redirect: "manual", signal });
     if (response.status < 300 || response.status >= 400) return { response, isOutage: await isOutage(response) };
     await response.body?.cancel();
     throw new RedirectError("The endpoint redirects to another address.");

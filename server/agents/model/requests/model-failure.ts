@@ -1,6 +1,7 @@
 import { APICallError, StreamProviderError } from "ai";
 import { BrokenCircuitError } from "cockatiel";
 import { safeMessage } from "../../../core/security/error-message.ts";
+import { HostNotPermittedError } from "../../../core/security/restricted-fetch.ts";
 import { parsedJson } from "../../../core/util/parsed-json.ts";
 import { blamesKey } from "../../runtime/blames-key.ts";
 import { hasImages } from "../model-messages.ts";
@@ -30,6 +31,9 @@ export function modelFailure(cause: unknown, { endpoint, messages }: Pick<ModelR
   }
   if (cause instanceof RedirectError) {
     return failure("AGENT_UNAVAILABLE", "The model's endpoint redirects to another address. Set `url` to the address that answers.");
+  }
+  if (cause instanceof HostNotPermittedError) {
+    return failure("AGENT_UNAVAILABLE", `${cause.message} The operator can permit the network with INTEGRATION_NETWORKS.`);
   }
   if (cause instanceof BrokenCircuitError) {
     return failure("AGENT_UNAVAILABLE", "The model's endpoint has failed several times in a row. Try again in a few seconds.");

@@ -42,7 +42,7 @@ export async function streamRequest(
   const result = streamText({
     model: await languageModel(
       endpoint,
-      fetches.of(url, silenceMs, (response) => isOutage(response, messages)),
+      fetches.of(url, silenceMs, (response) => isOutage(response, messages), endpoint.networks),
     ),
     ...(instructions === "" ? {} : { instructions: { role: "system", content: instructions, providerOptions: CACHED } }),
     messages: withCacheBreakpoints(prepared.messages),

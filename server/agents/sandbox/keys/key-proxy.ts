@@ -88,12 +88,14 @@ export class KeyProxy implements SandboxPart {
     return this.#redirection;
   }
 
-  async #request({ isTrusted }: Upstream, url: URL, options: RequestOptions): Promise<ClientRequest> {
+  async #request(upstream: Upstream, url: URL, options: RequestOptions): Promise<ClientRequest> {
+    const { entry, gateway, provisions } = this.#options;
+    const { tenantLimits } = provisions;
+    const isTrusted = tenantLimits === undefined ? upstream.isTrusted : upstream.url === upstream.provider?.defaultUrl;
     if (isTrusted) return this.#outgoing.request(url, options);
-    const { entry, gateway } = this.#options;
     const endpoint = endpointOf(url);
     if (endpoint === null) throw new KeyProxyError(400, "The agent's base URL has no valid host.");
-    const found = await permittedAddresses([])(url).catch((error: unknown) => {
+    const found = await permittedAddresses(tenantLimits?.networks ?? [])(url).catch((error: unknown) => {
       throw error instanceof HostNotPermittedError ? new KeyProxyError(400, `The tenant's base URL is rejected: ${error.message}`) : error;
     });
     const proxy = operatorProxyFor(proxySources(entry, gateway), schemeOf(url), endpoint);

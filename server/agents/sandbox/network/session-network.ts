@@ -57,7 +57,7 @@ export class SessionNetwork implements SandboxPart {
     this.#policy = new NetworkPolicy({
       ...provisions,
       ...isolation,
-      named: namedEndpoints(entry, gateway, isReplaced),
+      named: provisions.tenantLimits === undefined ? namedEndpoints(entry, gateway, isReplaced) : [],
       servers: [...(provisions.mcpServers ?? []), ...mcpServers],
       proxySources: proxySources(entry, gateway),
       resolve,

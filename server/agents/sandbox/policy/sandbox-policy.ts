@@ -72,8 +72,14 @@ export class SandboxPolicy {
   /** Returns the state of each agent that starts programs on this machine, by agent type. */
   states(): [agentType: string, state: AgentSandbox][] {
     const agents = [...this.#options.catalogue.entries].filter(([, entry]) => startsPrograms(entry));
-    const ofOthers = agents.some(([agentType]) => this.#exemptionOf(agentType) !== null) ? [EXCEPTIONS.exemptAgent] : [];
-    return agents.map(([agentType]) => [agentType, this.#stateOf(agentType, ofOthers)]);
+    return agents.map(([agentType]) => [agentType, this.stateOf(agentType)]);
+  }
+
+  /** Returns the state of an agent that starts programs on this machine. It may be one of a tenant. */
+  stateOf(agentType: string): AgentSandbox {
+    const entries = [...this.#options.catalogue.entries];
+    const hasExempt = entries.some(([other, entry]) => startsPrograms(entry) && this.#exemptionOf(other) !== null);
+    return this.#stateOf(agentType, hasExempt ? [EXCEPTIONS.exemptAgent] : []);
   }
 
   /** Returns the names of the settings that have no effect because the machine cannot start a sandbox. */

@@ -76,9 +76,9 @@ export function extractor({
   };
 }
 
-export function isInCatalogue({ catalogue }: TransferRun, agentType: string): boolean {
+export async function isInCatalogue({ catalogue, tenantId }: TransferRun, agentType: string): Promise<boolean> {
   try {
-    catalogue.check(agentType);
+    (await catalogue.of(tenantId, agentType)).check(agentType);
     return true;
   } catch (error) {
     if (error instanceof GatewayError) return false;

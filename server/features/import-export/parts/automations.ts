@@ -74,7 +74,7 @@ async function reasonToPause({ createdBy }: ArchivedAutomation, definition: Defi
   const { configStore, tenantId, by, projects, now } = context;
   const missing: string[] = [];
   await checkDefinition(definition, definition, tenantId, {
-    checkAgent: (agentType) => void (isInCatalogue(context, agentType) || missing.push(agentType)),
+    checkAgent: async (agentType) => void ((await isInCatalogue(context, agentType)) || missing.push(agentType)),
     hasProject: async (_, id) => projects.has(id) || hasProject(await configStore.tenant(tenantId), tenantId, id),
     now,
   });

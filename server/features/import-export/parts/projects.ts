@@ -37,7 +37,7 @@ export const projects: ArchivePart<"projects"> = {
       const { id, agentType } = project;
       if ((await readRecord(tenant, places, id)) !== null) return null;
       if (!ProjectsCreate_body(project)) throw new TransferError("The metadata or settings of the project are too large.");
-      if (agentType !== undefined && !isInCatalogue(context, agentType)) warn(`This gateway has no agent "${agentType}".`);
+      if (agentType !== undefined && !(await isInCatalogue(context, agentType))) warn(`This gateway has no agent "${agentType}".`);
       context.projects.add(id);
       return () => writeRecord(tenant, places, id, project, 0, actorOf(membership));
     };

@@ -20,7 +20,8 @@ export const rooms: ArchivePart<"rooms"> = {
     return visible.map(({ id, record }) => ({ id, ...settingsOf(record), createdBy: record.createdBy ?? "" }));
   },
 
-  async importer({ rooms: transfer, tenantId, membership, catalogue, authorOf, call, knownEntries }) {
+  async importer({ rooms: transfer, tenantId, membership, catalogue: ofOperator, authorOf, call, knownEntries }) {
+    const catalogue = await ofOperator.of(tenantId);
     // Loaded on demand, because they need the compiler of schemas.
     const { importedRecord } = await import("../../rooms/room-changes.ts");
     const { settingsProblems } = await import("../../rooms/check-settings.ts");

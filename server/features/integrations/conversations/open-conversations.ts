@@ -60,7 +60,7 @@ export function openConversations(
   const { agentType, projectId } = settings;
   const agentOf = async () => {
     const ofProject = projectId === undefined ? undefined : await parts.defaultAgent(tenantId, projectId);
-    return agentType ?? ofProject ?? catalogue.defaultType();
+    return agentType ?? ofProject ?? (await catalogue.of(tenantId)).defaultType();
   };
   return new Conversations({
     ...{ tenantId, name, agentOf, projectId, channel, store, participants, followers, sessions, background, log, now },

@@ -9,7 +9,7 @@ import type { MemberDirectory } from "../../../identity/people/members/member-di
 import type { IntegrationSettings } from "../integration.ts";
 
 export interface SettingsCheckOptions {
-  readonly catalogue: Pick<AgentCatalogue, "check">;
+  readonly catalogue: Pick<AgentCatalogue, "of">;
   readonly members: Pick<MemberDirectory, "read" | "membership">;
   readonly platform: PlatformDatabase;
   readonly storage: Pick<Storage, "query">;
@@ -32,7 +32,7 @@ export class SettingsCheck {
     const { catalogue, members } = this.#options;
     if (agentType !== undefined) {
       try {
-        catalogue.check(agentType);
+        (await catalogue.of(caller.tenantId, agentType)).check(agentType);
       } catch (error) {
         if (!(error instanceof GatewayError)) throw error;
         throw invalidField("/agentType", "must be an agent of the catalogue", error.message);

@@ -106,11 +106,12 @@ export class SetupCommands {
 
   async #execute(
     command: string,
-    { session, workspace, signal }: StartingSession,
+    { session, workspace, signal, tenantCatalogue }: StartingSession,
     given: AgentProvisions,
     output: SetupOutput,
   ): Promise<Exit> {
-    const { catalogue, isDevelopment, log } = this.#options;
+    const { isDevelopment, log } = this.#options;
+    const catalogue = tenantCatalogue ?? this.#options.catalogue;
     const { entry } = catalogue.driven(session.agentType);
     if (given.isolation === undefined && !isDevelopment && !catalogue.runsCommands(session.agentType)) {
       return { exitCode: null, message: "The set-up command needs a sandbox, or an agent that runs commands on the gateway's machine." };

@@ -35,8 +35,9 @@ export class Committer {
     if (before.tree !== tree) throw new GatewayError("CONFLICT", "The files have changed since they were reviewed. Review them again.");
     const store = await checkpoints.storeOf(tenantId, session.record);
     const { agentType } = session.record;
+    const catalogue = await this.#parts.catalogue.of(tenantId, agentType);
     // Without isolation, a hook would let an agent that may only write files run commands with the gateway's rights.
-    const runsHooks = this.#parts.sandboxPolicy.isolationOf(agentType) !== undefined || this.#parts.catalogue.runsCommands(agentType);
+    const runsHooks = this.#parts.sandboxPolicy.isolationOf(agentType) !== undefined || catalogue.runsCommands(agentType);
     const plan = { ...(await planTrees(store, before, paths)), store: store.git, head: before.head, message, author, runsHooks };
     const committing = sandboxes.use(tenantId, session.record, {}, (place) => commitInWorkspace(place, plan));
     const [outcome] = await Promise.allSettled([committing]);

@@ -16,7 +16,7 @@ import type { TenantConfiguration } from "../tenant-configuration.ts";
 
 export interface ProjectsOperationsOptions {
   readonly store: ConfigStore;
-  readonly catalogue: Pick<AgentCatalogue, "check">;
+  readonly catalogue: Pick<AgentCatalogue, "of">;
   /** Unix milliseconds. */
   readonly now: () => number;
 }
@@ -43,7 +43,7 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const { name, description, metadata = {}, agentType, repository, source, settings } = body;
     checkSettingFields(settings);
     checkRepositoryChoice(body);
-    if (agentType !== undefined) this.#options.catalogue.check(agentType);
+    if (agentType !== undefined) (await this.#options.catalogue.of(membership.tenantId, agentType)).check(agentType);
     const defaults = omitUndefined({ agentType, repository, source, settings });
     const project: Project = { id, name, description, metadata, ...defaults, createdAt: at, createdBy: membership.userId, updatedAt: at };
     try {
@@ -66,7 +66,7 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const { name, description, metadata, agentType, repository, source, settings } = body;
     checkSettingFields(settings);
     checkRepositoryChoice(body);
-    if (agentType != null) this.#options.catalogue.check(agentType);
+    if (agentType != null) (await this.#options.catalogue.of(membership.tenantId, agentType)).check(agentType);
     const replaced = repository != null || source != null ? { repository: null, source: null } : {};
     const changes = { ...replaced, ...omitUndefined({ name, description, metadata, agentType, repository, source, settings }) };
     return retryOnConflict(async () => {

@@ -392,6 +392,9 @@ MCP_SERVERS_BYTES: Final = 262144
 MCP_SERVERS: Final = 20
 """Maximum number of MCP servers that are set for one session, for one agent of a tenant, or for a tenant. In servers."""
 
+TENANT_AGENTS: Final = 100
+"""Maximum number of agents that a tenant adds. In agents."""
+
 ACP_HTTP_IDLE: Final = 60000
 """Time without a request or an open stream after which an `/acp` connection over HTTP is closed. In ms."""
 

@@ -166,6 +166,7 @@ from .types import (
     McpServerValue,
     McpTransport,
     MessagePage,
+    ModelChoice,
     ModelList,
     NotificationChannel,
     NotificationChannels,
@@ -192,6 +193,7 @@ from .types import (
     QuietHours,
     ReachableChannels,
     Readiness,
+    ReasoningEffort,
     RecordedRun,
     RecordedRunPage,
     Repository,
@@ -3434,6 +3436,25 @@ class AgentsOperations:
         )
         return pages(self._requester, request)
 
+    async def read(
+        self,
+        *,
+        agent_type: AgentType,
+    ) -> Versioned[Agent]:
+        """Returns an agent.
+
+        `GET /api/v1/agents/{agentType}`. Requires `session:read`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agents/{agentType}",
+            path_parameters={
+                "agentType": agent_type,
+            },
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     async def settings(
         self,
         *,
@@ -3475,6 +3496,153 @@ class AgentsOperations:
         answer = await self._requester.request(request)
         body: AgentCheck = answer.body
         return body
+
+    async def write(
+        self,
+        *,
+        agent_type: AgentType,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+        api: Optional[Literal["ensemble", "openai", "openai-responses", "anthropic", "gemini", "azure", "openrouter", "ollama", "llama.cpp"]] = None,
+        url: Optional[str] = None,
+        model: Optional[str] = None,
+        deployment: Optional[str] = None,
+        context_tokens: Optional[int] = None,
+        output_tokens: Optional[int] = None,
+        reasoning_effort: Optional[ReasoningEffort] = None,
+        models: Optional[Sequence[ModelChoice]] = None,
+        api_key: Optional[CredentialName] = None,
+        secret_headers: Optional[Mapping[str, CredentialName]] = None,
+        tools: Optional[Sequence[Literal["files", "run", "mcp"]]] = None,
+        instructions: Optional[str] = None,
+        program_id: Optional[str] = None,
+        command: Optional[str] = None,
+        args: Optional[Sequence[str]] = None,
+        auth_method: Optional[str] = None,
+        env: Optional[Mapping[str, str]] = None,
+        credentials: Optional[Sequence[CredentialName]] = None,
+        title: Optional[str] = None,
+        description: Optional[str] = None,
+        default_settings: Optional[SettingValues] = None,
+        default: Optional[bool] = None,
+        key: Optional[str] = None,
+        keys: Optional[Mapping[str, str]] = None,
+    ) -> Versioned[Agent]:
+        """Adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with `CONFLICT` for the type of a built-in
+        agent or one of the operator. A program requires a working sandbox or development mode, else the request fails with `FORBIDDEN`.
+
+        `PUT /api/v1/agents/{agentType}`. Requires `credential:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - api: Provider or protocol of the model's endpoint. Required with `model`.
+        - url: Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of
+          `INTEGRATION_NETWORKS`.
+        - model: Name of the model, as the endpoint knows it.
+        - deployment: Name of the model's deployment, for `azure` only.
+        - context_tokens: Maximum number of tokens that the model can process in one request.
+        - output_tokens: Maximum number of tokens in one answer of the model.
+        - reasoning_effort: Reasoning effort of sessions that choose none.
+        - models: Models that a session can choose instead of `model`.
+        - api_key: Name of the tenant's credential with the key of the model's endpoint. Without it no key is sent.
+        - secret_headers: Further HTTP headers of each request to the model. Each names a credential of the tenant.
+        - tools: Tools of a model. Defaults to all of them. Without a sandbox, only `files` is available outside of development mode.
+        - instructions: Instructions for the model, in addition to those of the gateway.
+        - program_id: ID of a program that the gateway lists.
+        - command: Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`.
+        - args: Command-line arguments. Only with `command`.
+        - auth_method: ID of the authentication method to use if the agent requires authentication. Only with `command`.
+        - env: Environment variables of a program. They are not encrypted: use `credentials` for secrets.
+        - credentials: Names of the tenant's credentials that the agent receives as environment variables.
+        - title: Display name. Defaults to the name of a listed program, else to the agent type.
+        - description: Description shown to users.
+        - default_settings: Mode, model and other options of sessions for which neither a user nor a project has chosen them.
+        - default: Whether this is the tenant's default agent. If several are marked, the one that was written last is used.
+        - key: Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned.
+        - keys: Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned.
+        """
+        request = Request(
+            "PUT",
+            "/api/v1/agents/{agentType}",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[200, 201],
+            body=gathered(
+                {},
+                {
+                    "api": api,
+                    "url": url,
+                    "model": model,
+                    "deployment": deployment,
+                    "contextTokens": context_tokens,
+                    "outputTokens": output_tokens,
+                    "reasoningEffort": reasoning_effort,
+                    "models": models,
+                    "apiKey": api_key,
+                    "secretHeaders": secret_headers,
+                    "tools": tools,
+                    "instructions": instructions,
+                    "programId": program_id,
+                    "command": command,
+                    "args": args,
+                    "authMethod": auth_method,
+                    "env": env,
+                    "credentials": credentials,
+                    "title": title,
+                    "description": description,
+                    "defaultSettings": default_settings,
+                    "default": default,
+                    "key": key,
+                    "keys": keys,
+                },
+            ),
+        )
+        answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def delete(
+        self,
+        *,
+        agent_type: AgentType,
+        if_match: Optional[str] = None,
+        if_none_match: Optional[str] = None,
+    ) -> None:
+        """Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its sessions stay readable, and their next turns fail with
+        `AGENT_NOT_FOUND`. Fails with `CONFLICT` for a built-in agent or one of the operator.
+
+        `DELETE /api/v1/agents/{agentType}`. Requires `credential:manage`.
+
+        Arguments:
+
+        - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
+        - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        """
+        request = Request(
+            "DELETE",
+            "/api/v1/agents/{agentType}",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            headers=gathered(
+                {},
+                {
+                    "if-match": if_match,
+                    "if-none-match": if_none_match,
+                },
+            ),
+            statuses=[204],
+        )
+        await self._requester.request(request)
 
 
 class AgentSignInsOperations:

@@ -812,162 +812,108 @@ class AgentSandbox(TypedDict):
     """Exceptions of the sandboxes. Empty unless `state` is `active`."""
 
 
-class Agent(TypedDict):
-    """An agent that sessions can be created with."""
+ReasoningEffort: TypeAlias = Literal[
+    "none",
+    "minimal",
+    "low",
+    "medium",
+    "high",
+    "xhigh",
+    "max",
+]
+"""Amount of reasoning that a model does before it answers."""
 
-    agentType: AgentType
-    title: str
-    """Display name."""
-    description: str
-    """Description for users; empty if there is none."""
-    runtime: Literal["demo", "acp"]
-    """`demo` for demonstration agents that are built into the gateway, `acp` for all others."""
-    kind: AgentKind
-    """Runtime of the agent's catalogue entry, for example `acp` or `ensemble`."""
-    isDefault: bool
-    """True for the agent that clients propose for new sessions."""
-    model: NotRequired[str]
-    """Name of the language model. Absent if the agent chooses it by itself."""
-    models: NotRequired[list[AgentModel]]
-    """Language models that a session can use, `model` first. Absent if the agent chooses its model by itself."""
-    pricing: NotRequired[AgentPricing]
-    """Price of the agent's turns. Absent if they are free."""
-    sandbox: NotRequired[AgentSandbox]
-    """Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine."""
-    meteredByProxy: NotRequired[bool]
-    """Whether the key proxy holds the key of the agent's model and counts its tokens. False if the agent uses a sign-in or runs without a
-    sandbox: usage is then what it reports. Present only for agents of the kind `acp`.
+
+class ModelChoice(TypedDict):
+    """A model that the sessions of an agent can choose. It inherits `contextTokens`, `outputTokens` and `reasoningEffort` from the entry."""
+
+    model: str
+    """Name of the model, as the endpoint knows it."""
+    deployment: NotRequired[str]
+    """Name of the model's deployment, for `azure` only. Defaults to the name of the model."""
+    contextTokens: NotRequired[int]
+    """Maximum number of tokens that the model can process in one request. For `llama.cpp` and `ollama`, the context size of the server is
+    the default and the maximum. Otherwise defaults to `modelContext`.
     """
-    personalCredentials: NotRequired[list[str]]
-    """Names of the personal credentials that the agent uses if a member stores them. Absent if there are none."""
-    problem: NotRequired[str]
-    """Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing."""
-
-
-class AgentAccount(TypedDict):
-    """Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in."""
-
-    signedIn: bool
-    """False if the agent has neither a key nor a sign-in."""
-    method: NotRequired[str]
-    """The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`."""
-    email: NotRequired[str]
-    """Email address of the account."""
-    organization: NotRequired[str]
-    """Organization of the account."""
-
-
-class AgentCheck(TypedDict):
-    """Result of testing an agent."""
-
-    ready: bool
-    """True if the agent answered."""
-    code: NotRequired[ErrorCode]
-    """Error code of the failure. Absent if the agent answered."""
-    message: NotRequired[str]
-    """Cause of the failure, and what to do. Absent if the agent answered. May quote an agent's program, without secrets. For a language
-    model it never quotes the answer of the endpoint.
+    outputTokens: NotRequired[int]
+    """Maximum number of tokens in one answer of the model. Defaults to `modelOutput` for `anthropic`, else to the limit of the
+    endpoint.
     """
-    account: NotRequired[AgentAccount]
-    """Sign-in state. Absent if the agent reports none."""
-    durationMs: Count
-    """Duration of the test in milliseconds."""
-
-
-class AgentCommand(TypedDict):
-    """A command that an agent understands. Send it as a prompt of the form `/name …`."""
-
-    name: str
-    """Name of the command, without the slash."""
-    description: str
-    """Explanation of the command."""
-    hint: NotRequired[str]
-    """Description of the text that the command expects after its name."""
-
-
-class AgentNotice(TypedDict):
-    """The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
-    A notice from outside of a turn is sent in the next turn.
-    """
-
-    type: Literal["agent.notice"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    severity: Literal["info", "warning", "error"]
-    """Importance of the notice. An `error` does not end the turn."""
-    title: str
-    """Summary in plain text."""
-    description: NotRequired[str]
-    """Details or advice in plain text."""
-    code: NotRequired[str]
-    """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-    connection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one
-    without `host` for all further ones.
-    """
-    host: NotRequired[str]
-    """The destination of a rejected connection, as `host:port`."""
-
-
-class AgentPage(TypedDict):
-    """A page of the agent catalogue, sorted by agent type."""
-
-    items: list[Agent]
-    """Items of this page."""
-    nextCursor: Optional[Cursor]
-    """Pass it as `cursor` to get the next page. Null on the last page."""
+    reasoningEffort: NotRequired[ReasoningEffort]
+    """Reasoning effort of sessions that choose none. Defaults to that of the provider. An effort that the model lacks is rejected."""
+    title: NotRequired[str]
+    """Display name. Defaults to the name of the model."""
 
 
 CredentialName: TypeAlias = str
 """Name of a credential, and of the environment variable by which agents receive it."""
 
-
-class AgentProgram(TypedDict):
-    """An agent program that is tested with the gateway."""
-
-    id: str
-    """Identifies the program, for example `claude-code`."""
-    name: str
-    """Display name."""
-    version: str
-    """Tested version of the package that the gateway downloads if the machine has no command for the Agent Client Protocol."""
-    credentials: list[CredentialName]
-    """Names of the keys that the program can use, the usual one first. One of them is enough."""
-    installed: bool
-    """True if the program, or the one for which it is an adapter, is in the `PATH` of the gateway."""
+OptionValue: TypeAlias = str
+"""Text value of an agent's option."""
 
 
-class AgentProgramPage(TypedDict):
-    """A page of agent programs: installed ones first, then by ID."""
-
-    items: list[AgentProgram]
-    """Items of this page."""
-    nextCursor: Optional[Cursor]
-    """Pass it as `cursor` to get the next page. Null on the last page."""
-
-
-class AgentRetrying(TypedDict):
-    """The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.
-    Sent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.
+class SettingValues(TypedDict):
+    """Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other
+    fields here fails with `INVALID_MESSAGE`.
     """
 
-    type: Literal["agent.retrying"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    reason: Literal["overloaded", "rate_limited"]
-    """Cause of the wait.
-    - `overloaded`: the endpoint is overloaded or temporarily unavailable.
-    - `rate_limited`: the agent's key has reached a rate limit.
+    modeId: NotRequired[str]
+    """ID of the mode."""
+    options: NotRequired[dict[str, Union[OptionValue, bool]]]
+    """Values of options by option ID, for example `model`."""
+
+
+class AgentDefinition(TypedDict):
+    """An agent that a tenant adds: a language model (`model`), a listed program (`programId`), or another program (`command`). It has exactly
+    one of these fields. The fields have the meaning that they have in `AGENTS_FILE`, but never refer to variables of the gateway.
     """
-    retryAt: UnixMillis
-    """Time at which the agent sends its request again, in Unix milliseconds."""
-    message: NotRequired[ErrorMessage]
-    """Explanation given by the endpoint. Absent if it gave none."""
+
+    api: NotRequired[Literal["ensemble", "openai", "openai-responses", "anthropic", "gemini", "azure", "openrouter", "ollama", "llama.cpp"]]
+    """Provider or protocol of the model's endpoint. Required with `model`."""
+    url: NotRequired[str]
+    """Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of
+    `INTEGRATION_NETWORKS`.
+    """
+    model: NotRequired[str]
+    """Name of the model, as the endpoint knows it."""
+    deployment: NotRequired[str]
+    """Name of the model's deployment, for `azure` only."""
+    contextTokens: NotRequired[int]
+    """Maximum number of tokens that the model can process in one request."""
+    outputTokens: NotRequired[int]
+    """Maximum number of tokens in one answer of the model."""
+    reasoningEffort: NotRequired[ReasoningEffort]
+    """Reasoning effort of sessions that choose none."""
+    models: NotRequired[list[ModelChoice]]
+    """Models that a session can choose instead of `model`."""
+    apiKey: NotRequired[CredentialName]
+    """Name of the tenant's credential with the key of the model's endpoint. Without it no key is sent."""
+    secretHeaders: NotRequired[dict[str, CredentialName]]
+    """Further HTTP headers of each request to the model. Each names a credential of the tenant."""
+    tools: NotRequired[list[Literal["files", "run", "mcp"]]]
+    """Tools of a model. Defaults to all of them. Without a sandbox, only `files` is available outside of development mode."""
+    instructions: NotRequired[str]
+    """Instructions for the model, in addition to those of the gateway."""
+    programId: NotRequired[str]
+    """ID of a program that the gateway lists."""
+    command: NotRequired[str]
+    """Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`."""
+    args: NotRequired[list[str]]
+    """Command-line arguments. Only with `command`."""
+    authMethod: NotRequired[str]
+    """ID of the authentication method to use if the agent requires authentication. Only with `command`."""
+    env: NotRequired[dict[str, str]]
+    """Environment variables of a program. They are not encrypted: use `credentials` for secrets."""
+    credentials: NotRequired[list[CredentialName]]
+    """Names of the tenant's credentials that the agent receives as environment variables."""
+    title: NotRequired[str]
+    """Display name. Defaults to the name of a listed program, else to the agent type."""
+    description: NotRequired[str]
+    """Description shown to users."""
+    defaultSettings: NotRequired[SettingValues]
+    """Mode, model and other options of sessions for which neither a user nor a project has chosen them."""
+    default: NotRequired[bool]
+    """Whether this is the tenant's default agent. If several are marked, the one that was written last is used."""
 
 
 class SessionMode(TypedDict):
@@ -1022,6 +968,30 @@ class SessionOption(TypedDict):
     """Possible values of a `select`."""
 
 
+class AgentCommand(TypedDict):
+    """A command that an agent understands. Send it as a prompt of the form `/name …`."""
+
+    name: str
+    """Name of the command, without the slash."""
+    description: str
+    """Explanation of the command."""
+    hint: NotRequired[str]
+    """Description of the text that the command expects after its name."""
+
+
+class AgentAccount(TypedDict):
+    """Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in."""
+
+    signedIn: bool
+    """False if the agent has neither a key nor a sign-in."""
+    method: NotRequired[str]
+    """The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`."""
+    email: NotRequired[str]
+    """Email address of the account."""
+    organization: NotRequired[str]
+    """Organization of the account."""
+
+
 class AgentSettings(TypedDict):
     """Modes, options and commands of a session's agent, as it last reported them."""
 
@@ -1035,8 +1005,140 @@ class AgentSettings(TypedDict):
     """Sign-in state. Absent if the agent reports none."""
 
 
-OptionValue: TypeAlias = str
-"""Text value of an agent's option."""
+class Agent(TypedDict):
+    """An agent that sessions can be created with."""
+
+    agentType: AgentType
+    title: str
+    """Display name."""
+    description: str
+    """Description for users; empty if there is none."""
+    runtime: Literal["demo", "acp"]
+    """`demo` for demonstration agents that are built into the gateway, `acp` for all others."""
+    kind: AgentKind
+    """Runtime of the agent's catalogue entry, for example `acp` or `ensemble`."""
+    isDefault: bool
+    """True for the agent that clients propose for new sessions."""
+    model: NotRequired[str]
+    """Name of the language model. Absent if the agent chooses it by itself."""
+    models: NotRequired[list[AgentModel]]
+    """Language models that a session can use, `model` first. Absent if the agent chooses its model by itself."""
+    pricing: NotRequired[AgentPricing]
+    """Price of the agent's turns. Absent if they are free."""
+    sandbox: NotRequired[AgentSandbox]
+    """Isolation of the agent's sessions. Absent if the agent starts no programs on the gateway's machine."""
+    meteredByProxy: NotRequired[bool]
+    """Whether the key proxy holds the key of the agent's model and counts its tokens. False if the agent uses a sign-in or runs without a
+    sandbox: usage is then what it reports. Present only for agents of the kind `acp`.
+    """
+    personalCredentials: NotRequired[list[str]]
+    """Names of the personal credentials that the agent uses if a member stores them. Absent if there are none."""
+    problem: NotRequired[str]
+    """Requirement that the agent lacks for the caller, for example a key. Absent if nothing is known to be missing."""
+    editable: NotRequired[bool]
+    """True if the tenant has added the agent, and can replace or delete it. False for built-in agents and those of the operator."""
+    definition: NotRequired[AgentDefinition]
+    """Definition of an editable agent. Present only for callers with the permission `credential:manage`."""
+    settings: NotRequired[AgentSettings]
+    """Modes and options of a new session. Present only if the agent has reported them to this gateway in the last ten minutes."""
+
+
+class AgentCheck(TypedDict):
+    """Result of testing an agent."""
+
+    ready: bool
+    """True if the agent answered."""
+    code: NotRequired[ErrorCode]
+    """Error code of the failure. Absent if the agent answered."""
+    message: NotRequired[str]
+    """Cause of the failure, and what to do. Absent if the agent answered. May quote an agent's program, without secrets. For a language
+    model it never quotes the answer of the endpoint.
+    """
+    account: NotRequired[AgentAccount]
+    """Sign-in state. Absent if the agent reports none."""
+    durationMs: Count
+    """Duration of the test in milliseconds."""
+
+
+class AgentNotice(TypedDict):
+    """The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
+    A notice from outside of a turn is sent in the next turn.
+    """
+
+    type: Literal["agent.notice"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    severity: Literal["info", "warning", "error"]
+    """Importance of the notice. An `error` does not end the turn."""
+    title: str
+    """Summary in plain text."""
+    description: NotRequired[str]
+    """Details or advice in plain text."""
+    code: NotRequired[str]
+    """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
+    connection, and `description` names the setting that permits it. A turn has one such notice for each of at most five hosts, and one
+    without `host` for all further ones.
+    """
+    host: NotRequired[str]
+    """The destination of a rejected connection, as `host:port`."""
+
+
+class AgentPage(TypedDict):
+    """A page of the agent catalogue, sorted by agent type."""
+
+    items: list[Agent]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class AgentProgram(TypedDict):
+    """An agent program that is tested with the gateway."""
+
+    id: str
+    """Identifies the program, for example `claude-code`."""
+    name: str
+    """Display name."""
+    version: str
+    """Tested version of the package that the gateway downloads if the machine has no command for the Agent Client Protocol."""
+    credentials: list[CredentialName]
+    """Names of the keys that the program can use, the usual one first. One of them is enough."""
+    installed: bool
+    """True if the program, or the one for which it is an adapter, is in the `PATH` of the gateway."""
+
+
+class AgentProgramPage(TypedDict):
+    """A page of agent programs: installed ones first, then by ID."""
+
+    items: list[AgentProgram]
+    """Items of this page."""
+    nextCursor: Optional[Cursor]
+    """Pass it as `cursor` to get the next page. Null on the last page."""
+
+
+class AgentRetrying(TypedDict):
+    """The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.
+    Sent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.
+    """
+
+    type: Literal["agent.retrying"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    reason: Literal["overloaded", "rate_limited"]
+    """Cause of the wait.
+    - `overloaded`: the endpoint is overloaded or temporarily unavailable.
+    - `rate_limited`: the agent's key has reached a rate limit.
+    """
+    retryAt: UnixMillis
+    """Time at which the agent sends its request again, in Unix milliseconds."""
+    message: NotRequired[ErrorMessage]
+    """Explanation given by the endpoint. Absent if it gave none."""
 
 
 class AgentSettingsPatch(TypedDict):
@@ -2481,17 +2583,6 @@ class SourceReference(TypedDict):
     """If true, the session also gets the uncommitted files of a folder, as they are now. Fails with `INVALID_MESSAGE` for other kinds, and if
     `ref` is not the branch that is checked out.
     """
-
-
-class SettingValues(TypedDict):
-    """Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other
-    fields here fails with `INVALID_MESSAGE`.
-    """
-
-    modeId: NotRequired[str]
-    """ID of the mode."""
-    options: NotRequired[dict[str, Union[OptionValue, bool]]]
-    """Values of options by option ID, for example `model`."""
 
 
 McpServerValue: TypeAlias = str
@@ -5067,6 +5158,61 @@ class ModelListRequest(TypedDict):
     """Value of the provider's key. It is not stored. Without this field and `credential`, no key is sent."""
     credential: NotRequired[CredentialName]
     """Name of the tenant's credential that has the key. Excludes `apiKey`."""
+
+
+class NewAgent(TypedDict):
+    """Request body for adding or replacing an agent. Other fields, such as `passEnv`, `pricing` and `sandbox`, fail with `INVALID_MESSAGE`."""
+
+    api: NotRequired[Literal["ensemble", "openai", "openai-responses", "anthropic", "gemini", "azure", "openrouter", "ollama", "llama.cpp"]]
+    """Provider or protocol of the model's endpoint. Required with `model`."""
+    url: NotRequired[str]
+    """Base URL of the model's endpoint. Defaults to the provider's own address. Its host must be public, or in a network of
+    `INTEGRATION_NETWORKS`.
+    """
+    model: NotRequired[str]
+    """Name of the model, as the endpoint knows it."""
+    deployment: NotRequired[str]
+    """Name of the model's deployment, for `azure` only."""
+    contextTokens: NotRequired[int]
+    """Maximum number of tokens that the model can process in one request."""
+    outputTokens: NotRequired[int]
+    """Maximum number of tokens in one answer of the model."""
+    reasoningEffort: NotRequired[ReasoningEffort]
+    """Reasoning effort of sessions that choose none."""
+    models: NotRequired[list[ModelChoice]]
+    """Models that a session can choose instead of `model`."""
+    apiKey: NotRequired[CredentialName]
+    """Name of the tenant's credential with the key of the model's endpoint. Without it no key is sent."""
+    secretHeaders: NotRequired[dict[str, CredentialName]]
+    """Further HTTP headers of each request to the model. Each names a credential of the tenant."""
+    tools: NotRequired[list[Literal["files", "run", "mcp"]]]
+    """Tools of a model. Defaults to all of them. Without a sandbox, only `files` is available outside of development mode."""
+    instructions: NotRequired[str]
+    """Instructions for the model, in addition to those of the gateway."""
+    programId: NotRequired[str]
+    """ID of a program that the gateway lists."""
+    command: NotRequired[str]
+    """Program that speaks the Agent Client Protocol: a path, or a name to look up in `PATH`."""
+    args: NotRequired[list[str]]
+    """Command-line arguments. Only with `command`."""
+    authMethod: NotRequired[str]
+    """ID of the authentication method to use if the agent requires authentication. Only with `command`."""
+    env: NotRequired[dict[str, str]]
+    """Environment variables of a program. They are not encrypted: use `credentials` for secrets."""
+    credentials: NotRequired[list[CredentialName]]
+    """Names of the tenant's credentials that the agent receives as environment variables."""
+    title: NotRequired[str]
+    """Display name. Defaults to the name of a listed program, else to the agent type."""
+    description: NotRequired[str]
+    """Description shown to users."""
+    defaultSettings: NotRequired[SettingValues]
+    """Mode, model and other options of sessions for which neither a user nor a project has chosen them."""
+    default: NotRequired[bool]
+    """Whether this is the tenant's default agent. If several are marked, the one that was written last is used."""
+    key: NotRequired[str]
+    """Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned."""
+    keys: NotRequired[dict[str, str]]
+    """Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned."""
 
 
 class NewAnswer(TypedDict):

@@ -1,0 +1,109 @@
+import type { AgentDefinition, NewAgent } from "../../../generated/gateway/types.ts";
+import { unsupportedSettings } from "../../agents/model/providers/model-entry.ts";
+import { addressOf } from "../../agents/model/providers/providers.ts";
+import { invalidField } from "../../core/request/gateway-error.ts";
+import { checkFields, checkSettingFields } from "../../core/request/known-fields.ts";
+
+type Kind = "model" | "programId" | "command";
+
+const KINDS: readonly Kind[] = ["model", "programId", "command"];
+const MODEL: readonly Kind[] = ["model"];
+const COMMAND: readonly Kind[] = ["command"];
+
+/** The kinds of agents that have each field. */
+const FIELDS: Readonly<Record<keyof NewAgent, readonly Kind[]>> = {
+  api: MODEL,
+  url: MODEL,
+  model: MODEL,
+  deployment: MODEL,
+  contextTokens: MODEL,
+  outputTokens: MODEL,
+  reasoningEffort: MODEL,
+  models: MODEL,
+  apiKey: MODEL,
+  secretHeaders: MODEL,
+  tools: MODEL,
+  instructions: MODEL,
+  programId: ["programId"],
+  command: COMMAND,
+  args: COMMAND,
+  authMethod: COMMAND,
+  env: ["programId", "command"],
+  credentials: KINDS,
+  title: KINDS,
+  description: KINDS,
+  defaultSettings: KINDS,
+  default: KINDS,
+  key: MODEL,
+  keys: KINDS,
+};
+
+const VARIABLE_NAME = /^(?!__proto__$)[A-Za-z_]\w{0,99}$/;
+const MAX_SECRET_LENGTH = 16_384;
+const MAX_CREDENTIALS = 50;
+
+/** A valid request, with its secrets apart. */
+export interface CheckedAgent {
+  readonly definition: AgentDefinition;
+  /** Values of the credentials to store, by name. */
+  readonly secrets: ReadonlyMap<string, string>;
+}
+
+/**
+ * Checks what the schema of a request allows. Pure.
+ *
+ * @param isPermitted see `permittedHost`
+ * @throws GatewayError INVALID_MESSAGE
+ */
+export function checkAgent(agentType: string, body: NewAgent, isPermitted: (url: URL) => boolean): CheckedAgent {
+  checkKind(body);
+  checkSettingFields(body.defaultSettings, "/defaultSettings");
+  checkTexts(body);
+  const { key, keys = {}, ...given } = body;
+  const secrets = new Map(Object.entries(keys));
+  const credentials = [...new Set([...(given.credentials ?? []), ...secrets.keys()])];
+  if (credentials.length > MAX_CREDENTIALS) throw invalidField("/keys", `must not lead to more than ${MAX_CREDENTIALS} credentials`);
+  const definition: AgentDefinition = { ...given, ...(secrets.size > 0 && { credentials }) };
+  if (key !== undefined) {
+    definition.apiKey ??= `AGENT_${agentType.toUpperCase().replace(/\W/g, "_")}_KEY`;
+    secrets.set(definition.apiKey, key);
+  }
+  checkModel(definition, isPermitted);
+  return { definition, secrets };
+}
+
+function checkKind(body: NewAgent): void {
+  checkFields(body, FIELDS, "");
+  const kind = KINDS.find((field) => body[field] !== undefined);
+  if (kind === undefined) throw invalidField("/model", "is required unless there is a programId or a command");
+  const misplaced = (Object.keys(body) as (keyof NewAgent)[]).find((field) => !FIELDS[field].includes(kind));
+  if (misplaced !== undefined) throw invalidField(`/${misplaced}`, `must be omitted if there is a ${kind}`);
+}
+
+/** Checks the texts that become arguments and variables of a process. */
+function checkTexts({ key = "", keys = {}, env = {}, command = "", args = [] }: NewAgent): void {
+  for (const [field, variables] of Object.entries({ keys, env })) {
+    if (!Object.keys(variables).every((name) => VARIABLE_NAME.test(name))) throw invalidField(`/${field}`, "must have names of variables");
+  }
+  if (Object.values(keys).some(({ length }) => length === 0 || length > MAX_SECRET_LENGTH)) {
+    throw invalidField("/keys", `must have values of 1 to ${MAX_SECRET_LENGTH} characters`);
+  }
+  const texts = { key: [key], keys: Object.values(keys), env: Object.values(env), command: [command], args };
+  for (const [field, values] of Object.entries(texts)) {
+    if (values.some((value) => value.includes("\0"))) throw invalidField(`/${field}`, "must not contain null characters");
+  }
+}
+
+function checkModel(definition: AgentDefinition, isPermitted: (url: URL) => boolean): void {
+  const { api, model } = definition;
+  if (model === undefined) return;
+  if (api === undefined) throw invalidField("/api", "is required if there is a model");
+  const entry = { ...definition, runtime: "ensemble", api, model } as const;
+  const [problem] = unsupportedSettings(entry);
+  if (problem !== undefined) throw invalidField(`/${problem.split(" ")[0]}`, "is not supported", problem);
+  const url = URL.parse(addressOf(entry).url);
+  if (url === null) throw invalidField("/url", "must be a URL");
+  if (!isPermitted(url)) {
+    throw invalidField("/url", "must not be in a private network, unless the operator permits it by INTEGRATION_NETWORKS");
+  }
+}

@@ -1,0 +1,105 @@
+import { randomUUID } from "node:crypto";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { AgentDefinition, NewAgent } from "../../../generated/gateway/types.ts";
+import type { AgentWriter } from "../../agents/agents-operations.ts";
+import type { AgentCatalogue } from "../../agents/catalogue.ts";
+import { configOfProgram } from "../../agents/programs/agent-programs.ts";
+import type { TenantAgent, TenantAgentSource, TenantLimits } from "../../agents/tenant-agent.ts";
+import type { Call } from "../../core/request/call.ts";
+import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { checkPreconditions, type Preconditions, retryOnConflict } from "../../core/request/resource.ts";
+import { permittedHost } from "../../core/security/restricted-fetch.ts";
+import type { OutdateAgents } from "../../sessions/agent/outdate-agents.ts";
+import type { Credentials } from "../credentials/credentials.ts";
+import { actorOf } from "../settings/actor.ts";
+import type { AgentStore, StoredAgent } from "./agent-store.ts";
+import { checkAgent } from "./check-agent.ts";
+import { NEEDS_SANDBOX, resolveAgent } from "./resolve-agent.ts";
+
+export interface TenantAgentsOptions {
+  readonly store: AgentStore;
+  readonly catalogue: Pick<AgentCatalogue, "entries" | "of">;
+  readonly credentials: Pick<Credentials, "write">;
+  readonly limits: TenantLimits;
+  /** Whether a tenant's agent of this type may run programs. */
+  readonly mayRun: (agentType: string) => boolean;
+  readonly outdateAgents: OutdateAgents;
+  readonly now: () => number;
+}
+
+type Caller = Pick<Call, "membership" | "origin">;
+
+/** Reads, adds, replaces and deletes the agents of tenants. It keeps none in memory, so all gateways of a cluster agree. */
+export class TenantAgents implements AgentWriter {
+  readonly #options: TenantAgentsOptions;
+
+  constructor(options: TenantAgentsOptions) {
+    this.#options = options;
+  }
+
+  readonly read: TenantAgentSource = async (tenantId) => {
+    const { store, limits, mayRun } = this.#options;
+    const agents = new Map<string, TenantAgent>();
+    for (const { agentType, definition, revision } of await store.list(tenantId)) {
+      agents.set(agentType, { definition, revision, limits, ...(await resolveAgent(definition, mayRun(agentType))) });
+    }
+    return agents;
+  };
+
+  async write({ membership, origin }: Caller, agentType: string, body: NewAgent, preconditions: Preconditions) {
+    const { store, catalogue, credentials, limits, mayRun, outdateAgents, now } = this.#options;
+    const { tenantId, userId } = membership;
+    this.#checkEditable(agentType);
+    const { definition, secrets } = checkAgent(agentType, body, permittedHost(limits.networks));
+    await this.#checkPrograms(agentType, definition);
+    const unstored = new Map(secrets);
+    const revision = randomUUID();
+    const isNew = await retryOnConflict(async () => {
+      const all = await store.list(tenantId);
+      const before = find(all, agentType);
+      checkPreconditions(preconditions, before?.revision ?? null, "agent");
+      if (before === null && all.length >= LIMITS.tenantAgents) {
+        throw new GatewayError("CONFLICT", `The maximum of ${LIMITS.tenantAgents} agents is reached. Delete one first.`);
+      }
+      // The keys come first, so that a failure leaves no agent without them.
+      for (const [name, value] of unstored) {
+        await credentials.write(tenantId, name, value, { userId, actor: actorOf(membership), check: () => undefined });
+        unstored.delete(name);
+      }
+      const updatedAt = Math.max(now(), (all[0]?.updatedAt ?? 0) + 1);
+      await store.put(tenantId, origin, before, { agentType, definition, revision, updatedAt });
+      return before === null;
+    });
+    const current = await catalogue.of(tenantId);
+    await outdateAgents({ tenantId, agentTypes: [agentType, ...[...secrets.keys()].flatMap((name) => current.usersOf(name))] });
+    return { agent: { definition, revision, limits, ...(await resolveAgent(definition, mayRun(agentType))) }, isNew };
+  }
+
+  async delete({ membership: { tenantId }, origin }: Caller, agentType: string, preconditions: Preconditions): Promise<void> {
+    const { store, outdateAgents } = this.#options;
+    this.#checkEditable(agentType);
+    await retryOnConflict(async () => {
+      const before = find(await store.list(tenantId), agentType);
+      if (before === null) throw new GatewayError("AGENT_NOT_FOUND", "The agent catalogue has no such agent type.");
+      checkPreconditions(preconditions, before.revision, "agent");
+      await store.delete(tenantId, origin, before);
+    });
+    await outdateAgents({ tenantId, agentTypes: [agentType] });
+  }
+
+  #checkEditable(agentType: string): void {
+    if (!this.#options.catalogue.entries.has(agentType)) return;
+    throw new GatewayError("CONFLICT", `The agent ${agentType} is built in or set by the operator, and is read-only. Use another name.`);
+  }
+
+  async #checkPrograms(agentType: string, { programId, model, tools = [] }: AgentDefinition): Promise<void> {
+    if (programId !== undefined && (await configOfProgram(programId)) === null)
+      throw invalidField("/programId", "must be a listed program");
+    const runsPrograms = model === undefined || tools.some((tool) => tool !== "files");
+    if (runsPrograms && !this.#options.mayRun(agentType)) throw new GatewayError("FORBIDDEN", NEEDS_SANDBOX);
+  }
+}
+
+function find(agents: readonly StoredAgent[], agentType: string): StoredAgent | null {
+  return agents.find((agent) => agent.agentType === agentType) ?? null;
+}
