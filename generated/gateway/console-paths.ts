@@ -13,5 +13,7 @@ export const CONSOLE_PATHS: readonly string[] = [
   "/s/*",
   "/search",
   "/settings",
-  "/settings/*"
+  "/settings/*",
+  "/setup",
+  "/setup/*"
 ];

@@ -15,6 +15,7 @@ import { containsWords } from "../texts/search.ts";
 import { Link } from "../ui/link.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { all, PAGE, useAgents, useListed } from "../ui/use-lists.ts";
+import { DeleteDialog } from "./delete-dialog.tsx";
 import { SandboxNotes } from "./sandbox-notes.tsx";
 import { SignInDialog } from "./sign-in-dialog.tsx";
 import { SignOutDialog } from "./sign-out-dialog.tsx";
@@ -31,11 +32,23 @@ export function AgentsPage(): JSX.Element {
 function Agents(): JSX.Element {
   const isOperator = useIsOperator();
   const signedIn = useListed(async () => (isOperator ? all(rest.signedInAgents.list({ limit: PAGE })) : []), isOperator);
+  const list = useAgents();
+  const mayManage = may("credential:manage");
   return (
     <ListSection
       title={general.agents}
-      description={text.why}
-      list={useAgents()}
+      description={mayManage ? text.why : text.whyForMembers}
+      list={{
+        ...list,
+        value: list.value?.toSorted((one, other) => Number(other.editable === true) - Number(one.editable === true)) ?? null,
+      }}
+      action={
+        mayManage && (
+          <Link to={{ page: "setup" }} class="button primary">
+            {text.add}
+          </Link>
+        )
+      }
       searchLabel={text.find}
       matches={({ agentType, title, description }, search) => containsWords(`${agentType} ${title} ${description}`, search)}
     >
@@ -43,9 +56,10 @@ function Agents(): JSX.Element {
         <AgentRow
           key={agent.agentType}
           agent={agent}
-          maySignIn={isOperator && agent.kind === "acp"}
+          maySignIn={isOperator && agent.kind === "acp" && agent.editable !== true}
           signedInAt={signedIn.value?.find(({ agentType }) => agentType === agent.agentType)?.signedInAt}
           onSignInChange={signedIn.reload}
+          onDelete={list.reload}
         />
       )}
     </ListSection>
@@ -60,9 +74,10 @@ interface AgentRowProps {
   /** Time of its sign-in for all tenants; undefined if it has none. */
   readonly signedInAt: string | undefined;
   readonly onSignInChange: () => void;
+  readonly onDelete: () => void;
 }
 
-function AgentRow({ agent, maySignIn, signedInAt, onSignInChange }: AgentRowProps): JSX.Element {
+function AgentRow({ agent, maySignIn, signedInAt, onSignInChange, onDelete }: AgentRowProps): JSX.Element {
   const { agentType, title, description, problem, models = [], pricing } = agent;
   const [test, setTest] = useState<Test | null>(null);
   const [signing, setSigning] = useState<"in" | "out" | null>(null);
@@ -74,6 +89,7 @@ function AgentRow({ agent, maySignIn, signedInAt, onSignInChange }: AgentRowProp
   const isFailing = test === null ? problem !== undefined : test !== "running" && !test.ready;
   const takesOwn = may("session:create") && (agent.kind === "acp" || agent.personalCredentials !== undefined);
   const [isShowingMcp, setShowingMcp] = useState(false);
+  const [isDeleting, setDeleting] = useState(false);
   const run = async () => {
     setTest("running");
     try {
@@ -90,11 +106,12 @@ function AgentRow({ agent, maySignIn, signedInAt, onSignInChange }: AgentRowProp
         <p class="soft">
           {[...factsOf(agent), ...(signedInAt === undefined ? [] : [text.signedInForAll(dateOf(signedInAt))])].join(" · ")}
         </p>
-        {models.slice(1).map((other) => (
-          <p key={other.model} class="soft">
-            {text.otherModel(other.title)} · {priceOf(pricing, other.pricing)}
-          </p>
-        ))}
+        {agent.editable !== true &&
+          models.slice(1).map((other) => (
+            <p key={other.model} class="soft">
+              {text.otherModel(other.title)} · {priceOf(pricing, other.pricing)}
+            </p>
+          ))}
         <SandboxNotes agent={agent} />
         {test === null && problem !== undefined && <p class="bad">{problem}</p>}
         <div role="status">
@@ -133,17 +150,29 @@ function AgentRow({ agent, maySignIn, signedInAt, onSignInChange }: AgentRowProp
           {text.test}
         </button>
       )}
+      {agent.editable === true && may("credential:manage") && (
+        <>
+          <Link to={{ page: "editAgent", agentType }} class="button" aria-label={text.editAgent(title)}>
+            {text.edit}
+          </Link>
+          <button type="button" class="button" aria-label={text.deleteAgent(title)} onClick={() => setDeleting(true)}>
+            {text.delete}
+          </button>
+        </>
+      )}
+      {isDeleting && <DeleteDialog agent={agent} onDone={onDelete} onClose={() => setDeleting(false)} />}
     </div>
   );
 }
 
-function factsOf({ kind, models: [first] = [], pricing, sandbox, meteredByProxy }: Agent): string[] {
+function factsOf({ kind, editable, models: [first, ...others] = [], pricing, sandbox, meteredByProxy }: Agent): string[] {
   const metering = meteredByProxy === undefined ? [] : [meteredByProxy ? text.metered : text.notMetered];
   const isolation = sandbox?.state === "active" ? [text.inSandbox] : [];
   return [
     text.kinds[kind] ?? kind,
     ...(first === undefined ? [] : [first.title]),
-    priceOf(pricing, first?.pricing),
+    ...(editable && others.length > 0 ? [text.moreModels(others.length)] : []),
+    editable ? text.billedByProvider : priceOf(pricing, first?.pricing),
     ...isolation,
     ...metering,
   ];

@@ -7,7 +7,7 @@ import { loadSessionPage } from "../conversation/later-session-page.tsx";
 import { agents, loadAgents } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
 import { decisions } from "../gateway/inbox.ts";
-import { chosenMcpServers } from "../gateway/mcp-servers.ts";
+import { chosenMcpNames, chosenMcpServers } from "../gateway/mcp-servers.ts";
 import { connected } from "../gateway/patience.ts";
 import { chosenProject, chosenRepository } from "../gateway/repositories.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
@@ -36,6 +36,7 @@ const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 const loadSources = () => import("../repositories/source-bar.tsx");
 const SourceBar = later(async () => (await loadSources()).SourceBar, true);
 const WorkplaceNote = later(async () => (await loadSources()).WorkplaceNote, true);
+const SetupOffer = later(async () => (await import("../setup/setup-offer.tsx")).SetupOffer, true);
 
 /** What needs the person, and the field for a new task. On a phone it is also the list of sessions. */
 export function Home(): JSX.Element {
@@ -43,6 +44,7 @@ export function Home(): JSX.Element {
   const { needsYou } = groups.value;
   const waiting = needsYou.length + decisions.value.length;
   const isNew = sessions.value?.size === 0;
+  const hasOnlyDemos = agents.value?.every(({ kind }) => kind === "demo");
   return (
     <div class="home">
       <div class="phone-only">
@@ -78,6 +80,7 @@ export function Home(): JSX.Element {
           {may("session:create") && <NewTask />}
           {identity.value !== null && !may("session:create") && <p class="soft">{text.onlyMembersCreate}</p>}
           {isNew && may("session:create") && <FirstSteps />}
+          {hasOnlyDemos && may("session:create") && sessions.value !== null && <SetupOffer isFirstVisit={isNew} />}
         </div>
       </div>
     </div>
@@ -101,9 +104,11 @@ function NewTask(): JSX.Element {
       ...(source ?? (repository === null && project === null ? {} : { repository })),
       ...(project === null ? {} : { projectId: project.id }),
       ...(Object.keys(chosenMcpServers.value).length === 0 ? {} : { mcpServers: chosenMcpServers.value }),
+      ...(chosenMcpNames.value.length === 0 ? {} : { mcpServerNames: chosenMcpNames.value }),
     };
     const sessionId = await startTask(taskOptions, prompt, attachments);
     chosenMcpServers.value = {};
+    chosenMcpNames.value = [];
     chosenRepository.value = null;
     chosenProject.value = null;
     await loadSessionPage().catch(() => undefined);
@@ -164,15 +169,13 @@ function chosenAgent(): Agent | undefined {
   return known.find(({ agentType }) => agentType === preferences.value.agent) ?? known.find(({ isDefault }) => isDefault) ?? known[0];
 }
 
-/** Tasks for a first try, and whether a real agent is there for them. */
+/** Tasks for a first try, and the agent that takes them. */
 function FirstSteps(): JSX.Element {
-  const known = agents.value ?? [];
   const chosen = chosenAgent();
   const isDemo = chosen?.kind === "demo";
   return (
     <>
       <Examples tasks={isDemo ? text.exampleTasks : text.modelTasks} />
-      {known.length > 0 && known.every(({ kind }) => kind === "demo") && <p class="soft">{text.onlyDemos}</p>}
       {chosen !== undefined && !isDemo && <p class="soft">{text.agentOfTask(chosen.title, chosen.description)}</p>}
     </>
   );

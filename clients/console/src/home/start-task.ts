@@ -8,7 +8,10 @@ import { put } from "../gateway/sessions.ts";
 let unused: Session | null = null;
 
 /** Agent, settings, MCP servers, repository and project of a new session. */
-export type TaskOptions = Pick<NewSession, "agentType" | "repository" | "source" | "branchHint" | "projectId" | "settings" | "mcpServers">;
+export type TaskOptions = Pick<
+  NewSession,
+  "agentType" | "repository" | "source" | "branchHint" | "projectId" | "settings" | "mcpServers" | "mcpServerNames"
+>;
 
 /** Creates a session with its first prompt, and returns its ID. A prompt that is rejected leaves no session behind. @throws GatewayError */
 export async function startTask(taskOptions: TaskOptions, prompt: string, attachments: readonly Attachment[]): Promise<string> {

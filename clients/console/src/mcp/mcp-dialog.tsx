@@ -11,12 +11,14 @@ import { Skeleton } from "../ui/status.tsx";
 import { useListed } from "../ui/use-lists.ts";
 import { ServerForm } from "./server-form.tsx";
 import { type McpOwner, serverListOf } from "./server-list.ts";
+import { TenantServerChoice } from "./tenant-servers.tsx";
 
 /** Lists, adds and removes the MCP servers of a session or an agent. */
 export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => void }): JSX.Element {
   const { description, changeable, load, write, remove } = serverListOf(owner);
   const { value: servers, problem, reload } = useListed(load);
   const [isAdding, setAdding] = useState(false);
+  const isNewSession = "agentType" in owner && owner.isNewSession === true;
   const removal = useAction();
   const save = async (name: string, config: McpServerConfig) => {
     await requested(() => write(name, config));
@@ -33,11 +35,12 @@ export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => 
   return (
     <Dialog key="list" title={general.mcpServers} onClose={onClose}>
       <p class="soft">{description}</p>
+      {isNewSession && <TenantServerChoice />}
       {problem !== null && <Failure message={problem.message} onRetry={reload} />}
       {servers === null && problem === null && <Skeleton lines={2} />}
       {servers !== null && (
         <div class="card rows">
-          {servers.length === 0 && <p class="soft padded">{text.none}</p>}
+          {servers.length === 0 && <p class="soft padded">{isNewSession ? text.noOthers : text.none}</p>}
           {servers.map((server) => (
             <div key={server.name} class="setting">
               <div>
@@ -62,9 +65,14 @@ export function McpDialog({ owner, onClose }: { owner: McpOwner; onClose: () => 
       <Problem message={removal.problem} />
       {changeable !== null && (
         <div class="dialog-actions">
-          <button type="button" class="button primary" onClick={() => setAdding(true)}>
+          <button type="button" class={isNewSession ? "button" : "button primary"} onClick={() => setAdding(true)}>
             {text.add}
           </button>
+          {isNewSession && (
+            <button type="button" class="button primary" onClick={onClose}>
+              {text.done}
+            </button>
+          )}
         </div>
       )}
     </Dialog>

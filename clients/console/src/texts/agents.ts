@@ -1,6 +1,14 @@
 /** Texts of the page about agents, which are loaded when it is opened. */
 export const agentsText = {
-  why: "Agents that sessions can use. The operator of the gateway adds them to AGENTS_FILE.",
+  why: "Agents that sessions can use. Built-in ones and those of the operator are read-only.",
+  whyForMembers: "Agents that sessions can use. To add one, ask an owner or admin of this tenant.",
+  add: "Add an agent",
+  edit: "Edit",
+  editAgent: (name: string) => `Edit ${name}`,
+  delete: "Delete",
+  deleteAgent: (name: string) => `Delete ${name}`,
+  deleteTitle: (name: string) => `Delete “${name}”?`,
+  deleteWhy: "Its sessions stay, but cannot start the agent again. Its key stays in Credentials until you delete it there.",
   find: "Find an agent",
   test: "Test",
   mcpServersOf: (title: string) => `MCP servers of ${title}`,
@@ -36,6 +44,8 @@ export const agentsText = {
   perTokens: (input: string, output: string) => `${input} credits for 1,000 input tokens, ${output} for output`,
   perCacheRead: (credits: string) => `${credits} for cache reads`,
   perCacheWrite: (credits: string) => `${credits} for cache writes`,
+  billedByProvider: "billed by its provider",
+  moreModels: (count: number) => (count === 1 ? "1 other model" : `${count} other models`),
   otherModel: (title: string) => `or ${title}`,
   kinds: { demo: "Demo", acp: "Program", ensemble: "Language model", podium: "Podium" } as Readonly<Record<string, string>>,
 } as const;

@@ -49,8 +49,6 @@ export const text = {
   examples: "Tasks to try",
   exampleTasks: ["Write a program that greets people", "/plan a program for a party", "/hello Grace Hopper"],
   modelTasks: ["Write a program that greets people", "Explain the files in this workspace", "Write tests for a function that I paste"],
-  onlyDemos:
-    "These agents only play a demonstration. Start the gateway with ANTHROPIC_API_KEY, OPENAI_API_KEY or OLLAMA_HOST to work with a language model.",
   withoutSandbox: (title: string) => `${title} runs without a sandbox.`,
   showCause: "Show cause and remedy",
   agentOfTask: (title: string, description: string) => `${title} takes the task. ${description}`,

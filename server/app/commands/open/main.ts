@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import type { Agent, Repository } from "../../../../generated/gateway/types.ts";
 import { ownVersion } from "../../../core/util/own-version.ts";
 import { isWithin } from "../../../files/workspace/workspace-path.ts";
@@ -26,10 +25,7 @@ async function openRepository(folder: string, dataDir: string): Promise<void> {
   if (version !== ownVersion()) print(`It has version ${version}. To use ${ownVersion()}, stop it and run diminuendo again.`);
   const agents = await listAll<Agent>(`${url}/api/v1/agents`);
   if (agents.every(({ runtime }) => runtime === "demo")) {
-    print(
-      "Only demo agents were found. Install Claude Code, Codex, Gemini CLI or OpenCode, set ANTHROPIC_API_KEY or OPENAI_API_KEY, or " +
-        `write ${join(dataDir, "agents.json")}. Then stop the gateway and run diminuendo again.`,
-    );
+    print("Only demo agents were found. Set up an agent in the browser.");
   }
   const page = `${url}/?repository=${(await register(`${url}/api/v1/repositories`, folder)).id}`;
   print(`Open ${page}`);

@@ -1,0 +1,127 @@
+import { dirname } from "node:path";
+import type { Page } from "playwright-core";
+import { expect, onTestFinished, test } from "vitest";
+import { startModelEndpoint } from "../../../server/agents/model/testing/model-endpoint.ts";
+import { createRepository, git, registerRepository } from "../../../server/test/fixtures/git-repository.ts";
+import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
+import { useBrowser } from "../../testing/browser.ts";
+import { findings, findingsInBothThemes } from "./accessibility.ts";
+import { DESK, expectNoOverflow, openConsole, PHONE, waitUntilRead } from "./console-page.ts";
+
+const KEY = "sk-of-the-newcomer";
+const WRITE = { call: "a", name: "write_file", input: JSON.stringify({ path: "hello.txt", content: "Hello\n" }) };
+
+/** Expects that axe finds nothing in both themes, nor on a phone, and that the page fits there. */
+async function expectGoodPage(page: Page): Promise<void> {
+  expect(await findingsInBothThemes(page)).toEqual([]);
+  await page.setViewportSize(PHONE);
+  await expectNoOverflow(page);
+  expect(await findings(page)).toEqual([]);
+  await page.setViewportSize(DESK);
+}
+
+test("a newcomer connects a provider, runs a task in a repository, and brings the reviewed commit to the folder", async () => {
+  let answered = 0;
+  const endpoint = await startModelEndpoint("openai", ({ headers, body }) => {
+    if (headers.authorization !== `Bearer ${KEY}`) return { status: 401, body: '{"error": {"message": "Wrong key"}}' };
+    return { steps: [body.tools !== undefined && answered++ === 0 ? WRITE : { text: "Done." }] };
+  });
+  onTestFinished(endpoint.close);
+  const folder = await createRepository({ "README.md": "# Shop\n" });
+  const gateway = await startTestGateway({ env: { REPOSITORY_ROOTS: `*=${dirname(folder)}` } });
+  const { id } = await registerRepository(gateway, { kind: "folder", location: folder });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/?repository=${id}`);
+  const dialog = page.getByRole("dialog");
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  const link = (name: string) => page.getByRole("link", { name });
+
+  await link("Compatible server").waitFor();
+  await expectGoodPage(page);
+  await link("All providers and programs").click();
+  await link("Claude Code").waitFor();
+  await link("Compatible server").click();
+  await page.getByLabel("URL").fill(`${endpoint.url}/wrong`);
+  await page.getByLabel("API key").fill("sk-mistyped");
+  await button("Show models").click();
+  await button("Type a model instead").waitFor();
+  await page.getByLabel("URL").fill(endpoint.url);
+  await button("Show models").click();
+  await page.getByRole("radio", { name: "medium" }).check();
+  await page.getByLabel("Name").fill("Local");
+  await button("Test and start").click();
+  await page
+    .getByRole("alert")
+    .getByText(/The test failed\..* Check the key\./)
+    .waitFor();
+  await expectGoodPage(page);
+  await page.getByLabel("API key").fill(` ${KEY} `);
+  await button("Test and start").click();
+
+  await button("Model medium").waitFor();
+  expect(await page.getByLabel("Agent", { exact: true }).inputValue()).toBe("compatible");
+  await page.getByRole("textbox", { name: "Describe a task" }).fill("Write a greeting");
+  await page.keyboard.press("Enter");
+  await button("Allow once").waitFor();
+  await waitUntilRead(page);
+  await button("Allow once").click();
+  await button("Rewind").waitFor();
+  await page.getByRole("link", { name: /^Changes \d/ }).click();
+  await page.locator(".diff-cell.added", { hasText: "Hello" }).waitFor();
+  await button("Commit").click();
+  await dialog.getByLabel("Message").fill("Greet");
+  await dialog.getByRole("button", { name: "Commit" }).click();
+  await page.getByRole("heading", { name: "1 commit" }).waitFor();
+  await button("Deliver").click();
+  await button("Bring branch to my folder").click();
+  await dialog.getByRole("button", { name: "Bring branch to my folder" }).click();
+  const branch = (await dialog.getByText(/^git switch /).innerText()).replace("git switch ", "");
+  expect(await git(folder, "show", `${branch}:hello.txt`)).toBe("Hello");
+
+  // The test after a change passes only with the stored key.
+  await page.goto(`${gateway.url}/settings/agents`);
+  await link("Edit Local").click();
+  await page.getByRole("radio", { name: "small" }).check();
+  await button("Save and test").click();
+  await button("Delete Local").waitFor();
+  expect(endpoint.requests.at(-1)?.body.model).toBe("small");
+  expect(await page.getByRole("button", { name: /^Delete / }).count()).toBe(1);
+  await button("Delete Local").click();
+  await button("Delete").click();
+  await link("Edit Local").waitFor({ state: "detached" });
+  await link("New task").click();
+  await link("Set up an agent").waitFor();
+  expect(complaints).toEqual([expect.stringContaining("400")]);
+});
+
+test("an MCP server of the tenant is added, changed, chosen for a task and deleted", async () => {
+  const endpoint = await startModelEndpoint("openai", () => ({ steps: [{ text: "Done." }] }));
+  onTestFinished(endpoint.close);
+  const gateway = await startTestGateway();
+  await gateway.request("PUT", "/api/v1/agents/local", { body: { api: "openai", url: endpoint.url, model: "m" } });
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/mcp-servers`);
+  const button = (name: string) => page.getByRole("button", { name, exact: true });
+  await button("Add a server").click();
+  await page.getByLabel("Name", { exact: true }).fill("tickets");
+  await page.getByLabel("Transport").selectOption("stdio");
+  await page.getByLabel("Program", { exact: true }).fill("mistyped");
+  await button("Save").click();
+  await button("Edit tickets").click();
+  await page.getByLabel("Program", { exact: true }).fill("no-such-program");
+  await button("Save").click();
+  await page.getByText("no-such-program").waitFor();
+
+  await page.getByRole("link", { name: "New task" }).click();
+  await button("MCP").click();
+  await page.getByRole("checkbox", { name: "tickets" }).check();
+  expect(await findings(page)).toEqual([]);
+  await button("Done").click();
+  await page.getByRole("textbox", { name: "Describe a task" }).fill("Hello");
+  await page.keyboard.press("Enter");
+  await page.getByText("The MCP server “tickets” is not available.").waitFor();
+
+  await page.goto(`${gateway.url}/settings/mcp-servers`);
+  await button("Delete tickets").click();
+  await button("Delete").click();
+  await page.getByText("There are no MCP servers yet.").waitFor();
+  expect(complaints).toEqual([]);
+});

@@ -1,0 +1,34 @@
+import type { JSX } from "preact";
+import type { Agent } from "#sdk";
+import { loadAgents } from "../gateway/agents.ts";
+import { rest } from "../gateway/rest.ts";
+import { agentsText as text } from "../texts/agents.ts";
+import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
+import { requested } from "../ui/requested.ts";
+
+interface DeleteDialogProps {
+  readonly agent: Agent;
+  readonly onDone: () => void;
+  readonly onClose: () => void;
+}
+
+/** Deletes an agent of the tenant, after a confirmation. */
+export function DeleteDialog({ agent: { agentType, title }, onDone, onClose }: DeleteDialogProps): JSX.Element {
+  const remove = async () => {
+    await requested(() => rest.agents.delete({ agentType }));
+    onDone();
+    await loadAgents();
+  };
+  return (
+    <ConfirmDialog
+      title={text.deleteTitle(title)}
+      action={text.delete}
+      cancel={text.cancel}
+      isDangerous
+      onConfirm={remove}
+      onClose={onClose}
+    >
+      <p>{text.deleteWhy}</p>
+    </ConfirmDialog>
+  );
+}

@@ -1,0 +1,83 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { McpServerConfig, TenantMcpServer } from "#sdk";
+import { may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { SettingsFrame } from "../settings/settings-frame.tsx";
+import { text as general } from "../texts/en.ts";
+import { mcpText as text } from "../texts/mcp.ts";
+import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
+import { Dialog } from "../ui/dialog.tsx";
+import { ListSection } from "../ui/list-section.tsx";
+import { requested } from "../ui/requested.ts";
+import { ServerForm } from "./server-form.tsx";
+import { useTenantServers } from "./tenant-servers.tsx";
+
+/** The MCP servers that the tenant's tasks can choose. */
+export function ServersPage(): JSX.Element {
+  const list = useTenantServers();
+  const [edited, setEdited] = useState<TenantMcpServer | "new" | null>(null);
+  const [deleted, setDeleted] = useState<string | null>(null);
+  const mayManage = may("credential:manage");
+  const stored = edited === "new" || edited === null ? undefined : edited;
+  const save = async (name: string, config: McpServerConfig) => {
+    // The credentials were given for this program or host.
+    const isSame = stored !== undefined && (config.command ?? URL.parse(config.url ?? "")?.origin) === (stored.command ?? stored.origin);
+    await requested(() => rest.mcpServers.write({ name, body: { ...config, ...(isSame ? { credentials: stored.credentials } : {}) } }));
+    setEdited(null);
+    list.reload();
+  };
+  return (
+    <SettingsFrame>
+      <ListSection
+        title={general.mcpServers}
+        description={mayManage ? text.ofTenant : `${text.ofTenant} ${text.askAdmin}`}
+        list={list}
+        empty={text.none}
+        action={
+          mayManage && (
+            <button type="button" class="button primary" onClick={() => setEdited("new")}>
+              {text.add}
+            </button>
+          )
+        }
+      >
+        {(server) => (
+          <div key={server.name} class="setting wraps">
+            <div>
+              <code>{server.name}</code>
+              <p class="soft">{[server.command ?? server.origin, ...server.secretNames, ...Object.keys(server.credentials)].join(" · ")}</p>
+            </div>
+            {mayManage && (
+              <>
+                <button type="button" class="button" aria-label={text.editServer(server.name)} onClick={() => setEdited(server)}>
+                  {text.edit}
+                </button>
+                <button type="button" class="button" aria-label={text.deleteServer(server.name)} onClick={() => setDeleted(server.name)}>
+                  {text.delete}
+                </button>
+              </>
+            )}
+          </div>
+        )}
+      </ListSection>
+      {edited !== null && (
+        <Dialog title={stored === undefined ? text.add : text.editServer(stored.name)} isForm onClose={() => setEdited(null)}>
+          <ServerForm stored={stored} onSave={save} />
+        </Dialog>
+      )}
+      {deleted !== null && (
+        <ConfirmDialog
+          title={text.deleteTitle(deleted)}
+          action={text.delete}
+          cancel={text.cancel}
+          isDangerous
+          onConfirm={() => requested(() => rest.mcpServers.delete({ name: deleted })).then(list.reload)}
+          onClose={() => setDeleted(null)}
+        >
+          <p>{text.deleteWhy}</p>
+        </ConfirmDialog>
+      )}
+    </SettingsFrame>
+  );
+}

@@ -1,0 +1,138 @@
+import type { ComponentChildren, JSX } from "preact";
+import { useEffect, useId, useRef, useState } from "preact/hooks";
+import type { NewAgent } from "#sdk";
+import { loadAgents } from "../gateway/agents.ts";
+import { rest } from "../gateway/rest.ts";
+import { prefer } from "../page/preferences.ts";
+import { open, route } from "../page/router.ts";
+import { setupText as text } from "../texts/setup.ts";
+import { Problem, useAction } from "../ui/form.tsx";
+import { Link } from "../ui/link.tsx";
+import { requested } from "../ui/requested.ts";
+import { Dot } from "../ui/status.tsx";
+
+export const PLAIN_INPUT = { autoComplete: "off", autoCapitalize: "none", spellcheck: false } as const;
+
+/** The agent that a form stores. */
+export interface Target {
+  readonly agentType: string;
+  /** Absent for a new agent. */
+  readonly stored?: NewAgent;
+}
+
+interface AgentFormProps {
+  readonly target: Target;
+  readonly heading: string;
+  /** Returns the agent that the fields describe. @throws Error with a message for the person */
+  readonly definitionOf: (data: FormData) => NewAgent;
+  /** A step that the button takes before the agent can be stored. */
+  readonly before?: { readonly action: string; readonly busy: string; readonly run: () => Promise<void> } | undefined;
+  /** Another way on, shown once that step has failed. */
+  readonly alternative?: ComponentChildren;
+  readonly children: ComponentChildren;
+}
+
+/** Stores an agent and tests it. If it works, a new agent is chosen for the next task. */
+export function AgentForm({ target, heading, definitionOf, before, alternative, children }: AgentFormProps): JSX.Element {
+  const { agentType, stored } = target;
+  const form = useRef<HTMLFormElement>(null);
+  const exists = useRef(stored !== undefined);
+  const first = useAction();
+  const last = useAction();
+  const [failure, setFailure] = useState<string | null>(null);
+  useEffect(() => {
+    if (stored === undefined) form.current?.querySelector("input")?.focus();
+  }, []);
+  const saveAndTest = async (data: FormData) => {
+    const page = route.value;
+    setFailure(null);
+    const body = definitionOf(data);
+    // A new agent must not replace one that somebody else has added meanwhile.
+    await requested(() => rest.agents.write({ agentType, body, ...(exists.current ? {} : { ifNoneMatch: "*" }) }), text.fields);
+    exists.current = true;
+    await loadAgents();
+    const { ready, message = "" } = (await rest.agents.check({ agentType })).body;
+    if (!ready) return setFailure(message);
+    if (stored === undefined) prefer({ agent: agentType });
+    // The person may have left during the test.
+    if (route.value === page) open({ page: stored === undefined ? "home" : "agents" });
+  };
+  const { isBusy, problem, run } = before === undefined ? last : first;
+  useEffect(() => {
+    if (isBusy || failure !== null || problem !== null) form.current?.querySelector("footer")?.scrollIntoView({ block: "nearest" });
+  }, [isBusy, failure, problem]);
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    const data = new FormData(event.currentTarget as HTMLFormElement);
+    if (!isBusy) run(before?.run ?? (() => saveAndTest(data)));
+  };
+  return (
+    <div class="setup narrow">
+      <header>
+        <h2 dir="auto">{stored?.title ?? heading}</h2>
+      </header>
+      <form ref={form} class="setup-form" onSubmit={submit}>
+        {children}
+        <Problem message={problem} />
+        {failure !== null && (
+          <div class="test-failure" role="alert">
+            <p>
+              <strong class="bad">{text.failed}</strong> {text.cause(failure)}
+            </p>
+            <p>
+              {text.afterFailure} <Link to={{ page: "agents" }}>{text.toAgents}</Link>.
+            </p>
+          </div>
+        )}
+        <footer>
+          <p class="soft" role="status">
+            {isBusy && <Dot state="working" />}
+            {isBusy ? (before?.busy ?? text.testing) : before === undefined && text.testCost}
+          </p>
+          {before !== undefined && problem !== null && alternative}
+          <button type="submit" class="button primary" disabled={isBusy}>
+            {before?.action ?? (stored === undefined ? text.testAndStart : text.saveAndTest)}
+          </button>
+        </footer>
+      </form>
+    </div>
+  );
+}
+
+interface KeyFieldProps {
+  readonly label: string;
+  readonly hint: string;
+  readonly isRequired: boolean;
+  /** Page on which the person creates a key. */
+  readonly keyPage?: string | undefined;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}
+
+/** A field for a key. Its characters are not shown, and white space that was copied with it is dropped. */
+export function KeyField({ label, hint, isRequired, keyPage, value, onChange }: KeyFieldProps): JSX.Element {
+  const id = useId();
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      <input
+        id={id}
+        class="input mono secret"
+        required={isRequired}
+        maxLength={16384}
+        value={value}
+        aria-describedby={`${id}-hint`}
+        onInput={({ currentTarget }) => onChange(currentTarget.value.trim())}
+        {...PLAIN_INPUT}
+      />
+      <span id={`${id}-hint`} class="soft">
+        {hint}{" "}
+        {keyPage !== undefined && (
+          <a href={keyPage} target="_blank" rel="noreferrer">
+            {text.getKey}
+          </a>
+        )}
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,64 @@
+import Cloud from "lucide/dist/esm/icons/cloud.mjs";
+import Laptop from "lucide/dist/esm/icons/laptop.mjs";
+import Server from "lucide/dist/esm/icons/server.mjs";
+import type { ComponentChildren, JSX } from "preact";
+import type { AgentProgram } from "#sdk";
+import { may } from "../gateway/client.ts";
+import { rest } from "../gateway/rest.ts";
+import { setupText as text } from "../texts/setup.ts";
+import { Drawing, Icon } from "../ui/icon.tsx";
+import { Link } from "../ui/link.tsx";
+import { all, type Listed, PAGE, useListed } from "../ui/use-lists.ts";
+import type { Provider } from "./providers.ts";
+import "../styles/setup.css";
+
+/** Choice of a program that is not listed. */
+export const COMMAND = "command";
+
+/** Returns the programs that the person can add, installed ones first. */
+export function usePrograms(): Listed<AgentProgram> {
+  return useListed(async () => (may("credential:manage") ? all(rest.agentPrograms.list({ limit: PAGE })) : []));
+}
+
+export function ProviderTile({ provider: { id, name, exampleUrl, needsUrl } }: { provider: Provider }): JSX.Element {
+  return (
+    <Tile choice={id} name={name} about={text.about[id] ?? ""}>
+      <Drawing node={exampleUrl === undefined ? Cloud : needsUrl ? Server : Laptop} size={18} />
+    </Tile>
+  );
+}
+
+export function ProgramTile({ program: { id, name, installed } }: { program: AgentProgram }): JSX.Element {
+  return (
+    <Tile choice={id} name={name} about={installed ? text.installed : text.downloaded}>
+      <Icon name="terminal" size={18} />
+    </Tile>
+  );
+}
+
+export function CommandTile(): JSX.Element {
+  return (
+    <Tile choice={COMMAND} name={text.command} about={text.aboutCommand}>
+      <Icon name="plus" size={18} />
+    </Tile>
+  );
+}
+
+interface TileProps {
+  readonly choice: string;
+  readonly name: string;
+  readonly about: string;
+  /** The icon. */
+  readonly children: ComponentChildren;
+}
+
+function Tile({ choice, name, about, children }: TileProps): JSX.Element {
+  return (
+    <li>
+      <Link to={{ page: "setup", choice }} class="card">
+        <span class="tile-icon">{children}</span>
+        <strong>{name}</strong> <span class="soft">{about}</span>
+      </Link>
+    </li>
+  );
+}

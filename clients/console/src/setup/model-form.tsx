@@ -1,0 +1,101 @@
+import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import type { ListedModel, NewAgent } from "#sdk";
+import { rest } from "../gateway/rest.ts";
+import { withRecentSignIn } from "../gateway/step-up.ts";
+import { setupText as text } from "../texts/setup.ts";
+import { TextField } from "../ui/fields.tsx";
+import { AgentForm, KeyField, PLAIN_INPUT, type Target } from "./agent-form.tsx";
+import { withModel } from "./definitions.ts";
+import { ModelField } from "./model-field.tsx";
+import type { Provider } from "./providers.ts";
+
+/** The form of an agent with a language model: first the address and the key, then one of the models that they give access to. */
+export function ModelForm({ target, provider }: { target: Target; provider: Provider }): JSX.Element {
+  const { stored } = target;
+  const [url, setUrl] = useState(stored?.url ?? "");
+  const [key, setKey] = useState("");
+  const [model, setModel] = useState(stored?.model ?? "");
+  const [title, setTitle] = useState(stored?.title ?? "");
+  const [offersOthers, setOffersOthers] = useState(stored === undefined || stored.models !== undefined);
+  /** Null until the provider has answered, or the person types the model. */
+  const [listed, setListed] = useState<readonly ListedModel[] | null>(stored === undefined ? null : []);
+  const api = stored?.api ?? provider.api;
+  const address = url.trim() === "" ? {} : { url: url.trim() };
+  // The stored key was given for the stored address.
+  const credential = url.trim() === (stored?.url ?? "") ? stored?.apiKey : undefined;
+  const list = async () => {
+    if (api === "ensemble") return;
+    const access = key !== "" ? { apiKey: key } : credential === undefined ? {} : { credential };
+    const { items } = (await rest.modelLists.create({ body: { api, ...address, ...access } })).body;
+    setListed(items);
+    setModel((chosen) => chosen || (items[0]?.model ?? ""));
+  };
+  useEffect(() => {
+    // Without a list the model can still be typed, and the test reports what is wrong.
+    if (stored !== undefined) list().catch(() => undefined);
+  }, []);
+  const usualTitle = provider.needsUrl && URL.canParse(url) ? new URL(url).hostname : provider.name;
+  const definitionOf = (): NewAgent => {
+    const { url: _url, apiKey, ...kept } = stored ?? {};
+    const keys = {
+      ...(key === "" ? {} : { key }),
+      ...(apiKey !== undefined && (key !== "" || credential !== undefined) ? { apiKey } : {}),
+    };
+    return withModel({ ...kept, api, ...address, ...keys, title: title.trim() || usualTitle }, model.trim(), listed ?? [], offersOthers);
+  };
+  return (
+    <AgentForm
+      target={target}
+      heading={provider.needsUrl ? text.connectServer : text.connect(provider.name)}
+      definitionOf={definitionOf}
+      before={listed === null ? { action: text.showModels, busy: text.loadingModels, run: () => withRecentSignIn(list) } : undefined}
+      alternative={
+        <button type="button" class="button" onClick={() => setListed([])}>
+          {text.typeModel}
+        </button>
+      }
+    >
+      {provider.exampleUrl !== undefined && (
+        <TextField
+          label={text.url}
+          hint={provider.needsUrl ? text.urlHint : text.defaultUrlHint}
+          value={url}
+          onChange={setUrl}
+          input={{
+            type: "url",
+            class: "input mono",
+            required: provider.needsUrl === true,
+            placeholder: provider.exampleUrl,
+            ...PLAIN_INPUT,
+          }}
+        />
+      )}
+      <KeyField
+        label={provider.keyPage === undefined ? text.optionalKey : text.key}
+        hint={credential === undefined ? text.keyHint : text.keepKey}
+        isRequired={provider.keyPage !== undefined && stored === undefined}
+        keyPage={provider.keyPage}
+        value={key}
+        onChange={setKey}
+      />
+      {listed !== null && (
+        <>
+          <ModelField listed={listed} value={model} hasFocus={stored === undefined} onChange={setModel} />
+          {(listed.length > 1 || stored?.models !== undefined) && (
+            <label class="check">
+              <input type="checkbox" checked={offersOthers} onChange={({ currentTarget }) => setOffersOthers(currentTarget.checked)} />
+              {text.offersOthers}
+            </label>
+          )}
+          <TextField
+            label={text.name}
+            value={title}
+            onChange={setTitle}
+            input={{ required: false, maxLength: 200, placeholder: usualTitle }}
+          />
+        </>
+      )}
+    </AgentForm>
+  );
+}

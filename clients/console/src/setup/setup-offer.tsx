@@ -1,0 +1,40 @@
+import type { JSX } from "preact";
+import { may } from "../gateway/client.ts";
+import { setupText as text } from "../texts/setup.ts";
+import { Link } from "../ui/link.tsx";
+import { ProgramTile, ProviderTile, usePrograms } from "./choices.tsx";
+import { PROVIDERS } from "./providers.ts";
+import { WhomToAsk } from "./whom-to-ask.tsx";
+
+/** Leads from the start page of a tenant that has only demonstration agents to the set-up. */
+export function SetupOffer({ isFirstVisit }: { isFirstVisit: boolean }): JSX.Element | null {
+  if (may("credential:manage") && isFirstVisit) return <FirstChoices />;
+  return (
+    <p class="soft setup-note">
+      {text.offer} {may("credential:manage") ? <Link to={{ page: "setup" }}>{text.offerLink}</Link> : <WhomToAsk />}
+    </p>
+  );
+}
+
+function FirstChoices(): JSX.Element | null {
+  const { value: programs, problem } = usePrograms();
+  // Installed programs would move the other choices from under the pointer.
+  if (programs === null && problem === null) return null;
+  return (
+    <section class="setup-offer">
+      <header>
+        <div>
+          <h2>{text.offerTitle}</h2>
+          <p class="soft">{text.offer}</p>
+        </div>
+        <Link to={{ page: "setup" }}>{text.allChoices}</Link>
+      </header>
+      <ul class="tiles">
+        {programs?.map((program) => program.installed && <ProgramTile key={program.id} program={program} />)}
+        {PROVIDERS.map((provider) => (
+          <ProviderTile key={provider.id} provider={provider} />
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,50 @@
+import type { JSX } from "preact";
+import { useId } from "preact/hooks";
+import { mcpText as text } from "../texts/mcp.ts";
+
+interface LinesFieldProps {
+  readonly label: string;
+  readonly hint: string;
+  readonly name: string;
+  /** Lines that it has at first. */
+  readonly lines?: readonly string[] | undefined;
+}
+
+/** A labelled field of a form, with one value in each line. */
+export function LinesField({ label, hint, name, lines }: LinesFieldProps): JSX.Element {
+  const id = useId();
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      <textarea
+        id={id}
+        class="input mono"
+        name={name}
+        rows={2}
+        defaultValue={lines?.join("\n")}
+        autoComplete="off"
+        autoCapitalize="none"
+        spellcheck={false}
+        aria-describedby={`${id}-hint`}
+      />
+      <span id={`${id}-hint`} class="soft">
+        {hint}
+      </span>
+    </div>
+  );
+}
+
+export function linesOf(lines: string): string[] {
+  return lines.split("\n").flatMap((line) => line.trim() || []);
+}
+
+/** Reads lines of names and values. @throws Error with a message for the person */
+export function pairsOf(lines: string, separator: string, label: string): Record<string, string> {
+  return Object.fromEntries(
+    linesOf(lines).map((line, index) => {
+      const at = line.indexOf(separator);
+      if (at < 1) throw new Error(text.lacksSeparator(label, index + 1, separator));
+      return [line.slice(0, at).trim(), line.slice(at + 1).trim()];
+    }),
+  );
+}
